@@ -75,6 +75,7 @@ millrace_add_module(millrace_channel
         response_selector.cpp
         scripts/global_script.cpp
         scripts/processing_scripts.cpp
+        scripts/routing_failures.cpp
         scripts/script_clock.cpp
         scripts/script_contexts.cpp
         scripts/script_data_types.cpp
@@ -111,6 +112,8 @@ millrace_add_module(millrace_channel
         wait_graph.cpp
         warnings/late_warnings.cpp
         warnings/message_warnings.cpp
+        warnings/recorded_failure.cpp
         warnings/send_checks.cpp
         warnings/split_segments.cpp
+        warnings/warning_policy.cpp
 )

@@ -15,7 +15,6 @@
 #include "engine/channel/reprocessing/repair_guard.h"
 #include "engine/channel/reprocessing/stored_content_sender.h"
 #include "engine/channel/response_selector.h"
-#include "engine/channel/warnings/message_warnings.h"
 
 #include <QDateTime>
 #include <QScopeGuard>
@@ -39,16 +38,6 @@ void awaitDeliveries(const CompiledChannel &compiled, DeliveryCommits deliveries
                         Log::reason(settled.error())});
         }
     }
-}
-
-void applyWarningPolicy(const CompiledChannel &compiled, RawMessage &raw)
-{
-    if (!raw.error.isEmpty())
-        return;
-    const Result<void> allowed = compiled.warningPolicy.check(
-        inputWarnings(raw, compiled.mappedTitles));
-    if (!allowed)
-        raw.error = allowed.error().message;
 }
 
 void logNotStored(const MessageProcessor &processor, const CompiledChannel &compiled,
@@ -270,7 +259,6 @@ Result<void> Channel::queueRest(std::deque<RawMessage> messages)
         outcome = unlessOutOfMemory([&]() -> Result<void> {
             RawMessage &raw = messages.front();
             raw.duringOutage = DuringOutage::Wait; // A refusal could leave a gap in the batch.
-            applyWarningPolicy(m_compiled, raw);
             MessageProcessor processor(m_compiled, *m_pool, haltToken());
             RETURN_IF_ERROR(processor.create(std::move(raw)));
             if (processor.hasFailed())
@@ -315,7 +303,6 @@ Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission,
     RETURN_IF_ERROR(repair.begin(raw, [&] { return overtakeSourceQueue(turn); }));
     if (!raw.reprocessing) // That does not end the silence of the sender.
         m_lastMessageDate = QDateTime::currentMSecsSinceEpoch();
-    applyWarningPolicy(m_compiled, raw);
     const auto processor = std::make_shared<MessageProcessor>(m_compiled, *m_pool, haltToken(),
                                                               crashCount);
     processor->setWhenReceived(repair.additionToFirstCommit());

@@ -18,6 +18,7 @@
 #include "engine/channel/reprocessing/takeover.h"
 #include "engine/channel/scripts/script_contexts.h"
 #include "engine/channel/warnings/message_warnings.h"
+#include "engine/channel/warnings/recorded_failure.h"
 #include "engine/channel/warnings/send_checks.h"
 #include "engine/channel_xml/xml_tree.h"
 #include "engine/model/diagnostics/diagnostic_table.h"
@@ -165,7 +166,7 @@ DestinationProcessor::Processed DestinationProcessor::processInChain()
     const Result<OutgoingContent> content = buildContent();
     if (!content)
         return endRefused(content.error().message);
-    if (const auto allowed = m_compiled.warningPolicy.check(m_message.warnings); !allowed)
+    if (const Result<void> allowed = checkContent(*content); !allowed)
         return endRefused(allowed.error().message);
     return m_destination.sendsDirectly() ? sendDirectly(*content) : queueUnsent();
 }
@@ -206,6 +207,8 @@ DestinationProcessor::Processed DestinationProcessor::processInQueue()
     if (!m_message.damage.isEmpty())
         return endUnsendable(m_message.damage);
 
+    if (!m_message.run) // See RunRecord::fromStored().
+        editRun(m_message).contentCheck = ContentCheck::ChosenLevels;
     forgetEarlierAttempt();
     const qsizetype earlierWarnings = m_message.warnings.size();
 
@@ -246,8 +249,7 @@ DestinationProcessor::Processed DestinationProcessor::processInQueue()
     // Only regenerated content is checked, because stored content was checked before it was queued.
     // Earlier warnings are skipped, so that a warning about a response does not end the retries.
     if (regenerates()) {
-        const Diagnostics fresh = m_message.warnings.mid(earlierWarnings);
-        if (const auto allowed = m_compiled.warningPolicy.check(fresh); !allowed)
+        if (const Result<void> allowed = checkContent(*content, earlierWarnings); !allowed)
             return endRefused(allowed.error().message);
     }
 
@@ -350,6 +352,20 @@ Result<OutgoingContent> DestinationProcessor::buildContent()
     else
         m_message.deferredSent = std::make_shared<const std::function<Content()>>(toSent);
     return OutgoingContent{*properties, unsetCredentials};
+}
+
+// Fails if the content is known to be damaged. The first `skipped` warnings do not count.
+Result<void> DestinationProcessor::checkContent(const OutgoingContent &content, qsizetype skipped)
+{
+    const RunRecord &run = runOf(m_message);
+    if (m_destination.connector().discards(*content.properties))
+        return m_compiled.warningPolicy.check(run.sourceDamage, run.contentCheck);
+
+    for (const Diagnostic &warning :
+         checkOutgoing(m_compiled, m_processing, m_destination, m_message, *content.properties))
+        m_message.addWarning(warning);
+    return m_compiled.warningPolicy.check(run.sourceDamage + m_message.warnings.mid(skipped),
+                                          run.contentCheck);
 }
 
 // Records which configuration produced the Sent content, so that the user can be warned of later
@@ -490,6 +506,13 @@ void DestinationProcessor::forgetRoutesOfAttempt()
 // The end of step 12: the Sent and Response content.
 DestinationProcessor::Processed DestinationProcessor::storeResponse(SendReport sent)
 {
+    // There is no response to transform, and a response transformer must not queue it again.
+    if (sent.isDamaged) {
+        Processed refused = endRefused(sent.response.error);
+        refused.last->updateSend(m_message);
+        return refused;
+    }
+
     const Response &response = sent.response;
     m_message.response = response;
     m_message.responseDataType = m_destination.responseTransformer().inbound().name();
@@ -913,7 +936,17 @@ void DestinationProcessor::storeStatus(WriteBatch &batch)
     }
     if (std::exchange(m_hasNewRetry, false))
         batch.storeEarlierAttempts(m_message);
-    batch.updateStatus(m_message, m_stored);
+
+    const bool hasFinished = m_message.status == MessageStatus::Sent
+        || m_message.status == MessageStatus::Filtered;
+    const Diagnostics causes = hasFinished
+        ? m_compiled.warningPolicy.failing(m_message.warnings, WarningReach::Itself)
+            + m_sender.damageInScript()
+        : Diagnostics();
+    if (causes.isEmpty())
+        batch.updateStatus(m_message, m_stored);
+    else
+        storeAsFailed(m_compiled, m_message, m_stored, causes, batch);
 }
 
 void DestinationProcessor::storeWarnings(WriteBatch &batch)

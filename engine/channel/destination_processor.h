@@ -69,6 +69,7 @@ private:
 
     FilterTransformer::Verdict transform();
     Result<OutgoingContent> buildContent();
+    Result<void> checkContent(const OutgoingContent &content, qsizetype skipped = 0);
     void recordInputs();
     Result<OutgoingContent> restoreContent(const QByteArray &sent);
     Result<void> waitBeforeSending(const PropertyTree &properties);

@@ -12,6 +12,7 @@
 #include "engine/channel/spi/template_series.h"
 #include "engine/channel/warnings/message_warnings.h"
 #include "engine/channel/warnings/send_checks.h"
+#include "engine/model/diagnostics/diagnostic_table.h"
 #include "engine/model/message/run_record.h"
 
 #include <QDateTime>
@@ -72,6 +73,12 @@ Response warningFailure(const Error &error)
             .error = error.message,
             .retry = SendRetry::Never,
             .failure = SendResult::NotSent};
+}
+
+// A user who sends damaged content as it is has not agreed to the replacement of a file.
+ContentCheck checkFor(const Diagnostic &warning, const ConnectorMessage &message)
+{
+    return isAboutAttempt(warning) ? ContentCheck::AllLevels : runOf(message).contentCheck;
 }
 
 std::optional<Diagnostic> credentialWarning(const OutgoingContent &content)
@@ -151,7 +158,7 @@ void DestinationSender::sendAndValidate(const PropertyTree &properties, SendRepo
     m_hasDelivered = response.status == MessageStatus::Sent;
     report.routing = response.routing;
     Budget::addInput(response.message.size());
-    if (response.status != MessageStatus::Sent && !response.error.isEmpty()
+    if (response.status != MessageStatus::Sent && !response.error.isEmpty() && !report.isDamaged
         && !m_processing.stop.stop_requested())
         publishError(m_compiled, m_message, ErrorEventType::DestinationConnector, response.error);
     if (response.check == ResponseCheck::Validate && response.status == MessageStatus::Sent)
@@ -199,10 +206,12 @@ Response DestinationSender::callConnector(const PropertyTree &properties, SendRe
     Result<void> allowed;
     Result<void> reattached;
     OutgoingMessage message = outgoing(*whole ? **whole : properties, report);
-    message.warn = [this, &allowed](const Diagnostic &warning) {
+    message.warn = [this, &allowed, &report](const Diagnostic &warning) {
         m_message.addWarning(warning);
-        if (allowed)
-            allowed = m_compiled.warningPolicy.check({warning});
+        if (allowed) {
+            allowed = m_compiled.warningPolicy.check({warning}, checkFor(warning, m_message));
+            report.isDamaged = !allowed && !isAboutAttempt(warning);
+        }
         return allowed;
     };
     const auto warnIfSet = [&message](const std::optional<Diagnostic> &warning) {
@@ -223,12 +232,14 @@ Response DestinationSender::callConnector(const PropertyTree &properties, SendRe
     };
 
     allowed = warnIfSet(reattacher.warning());
-    for (const Diagnostic &warning :
-         checkOutgoing(m_compiled, m_processing, m_destination, m_message, *message.properties))
-        allowed = message.warn(warning);
+    const qsizetype earlierWarnings = m_message.warnings.size();
     Response sent;
     if (allowed)
         sent = m_destination.connector().send(message, m_processing.stop);
+    if (report.simulatedCalls) { // A script sends by itself, so its warnings come too late.
+        m_damageInScript = m_compiled.warningPolicy.failing(m_message.warnings.mid(earlierWarnings),
+                                                            WarningReach::Message);
+    }
 
     if (!allowed)
         return warningFailure(allowed.error());

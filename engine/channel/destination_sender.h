@@ -29,10 +29,11 @@ struct SendReport
     std::optional<QByteArray> simulatedCalls = {};
     /// Set if the connector has discarded the message instead of sending it.
     std::optional<SendResult> resultBeforeDiscarding = {};
+    bool isDamaged = false; ///< The connector has found the content damaged, and sent nothing.
 };
 
-/// Hands a connector message to its destination's connector: reattaches the attachments, checks the
-/// output, sends, and validates the response. It records the attempt and its warnings in the
+/// Hands a connector message to its destination's connector: reattaches the attachments,
+/// sends, and validates the response. It records the attempt and its warnings in the
 /// message, but sets no status and stores nothing; DestinationProcessor does that.
 ///
 /// It is used on one thread, and the constructor's arguments must outlive it.
@@ -52,6 +53,8 @@ public:
     /// Returns whether the connector has reported SENT in the last attempt, even if the response
     /// then failed validation, or send() threw.
     bool hasDelivered() const { return m_hasDelivered; }
+    /// Returns the warnings with the level Fail that arose while a script made the last attempt.
+    const Diagnostics &damageInScript() const { return m_damageInScript; }
 
 private:
     void sendAndValidate(const PropertyTree &properties, SendReport &report);
@@ -68,6 +71,7 @@ private:
     const std::function<ScriptContext()> m_newScriptContext;
     bool m_wasSendable = false; ///< Whether the last attempt had content that may be sent.
     bool m_hasDelivered = false;
+    Diagnostics m_damageInScript;
 };
 
 /// Makes the status of `response` one with which a send can end: SENT, ERROR or, if `settings` have

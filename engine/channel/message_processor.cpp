@@ -20,6 +20,8 @@
 #include "engine/channel/scripts/processing_scripts.h"
 #include "engine/channel/scripts/script_contexts.h"
 #include "engine/channel/warnings/message_warnings.h"
+#include "engine/channel/warnings/recorded_failure.h"
+#include "engine/model/diagnostics/diagnostic_table.h"
 #include "engine/model/message/run_record.h"
 
 #include <QDateTime>
@@ -119,13 +121,6 @@ Result<void> MessageProcessor::create(RawMessage raw)
     RETURN_IF_ERROR(extractAttachments(raw));
     m_compiled.warningPolicy.removeSilenced(m_source.warnings);
     reportWarnings(m_compiled, m_source);
-
-    // The Channel has already checked the warnings, but the attachment script may have added more.
-    if (const auto allowed = m_compiled.warningPolicy.check(m_source.warnings);
-        !allowed && !hasFailed()) {
-        m_inputError = allowed.error().message;
-        publishError(m_compiled, m_source, ErrorEventType::AttachmentHandler, m_inputError);
-    }
 
     if (!m_compiled.storage.enabled)
         return {};
@@ -516,14 +511,8 @@ void MessageProcessor::transformSource(const Diagnostics &knownWarnings, const V
     if (m_source.status == MessageStatus::Transformed)
         warnOfLinesThatDestinationsCut(m_compiled, m_source);
     fillMetaDataColumns(m_source, m_compiled.config.metaDataColumns, sharedMaps(m_compiled));
-    if (m_source.status == MessageStatus::Transformed && m_source.warnings != knownWarnings) {
-        if (const auto allowed = m_compiled.warningPolicy.check(m_source.warnings); !allowed) {
-            m_source.status = MessageStatus::Error;
-            m_source.setError(ErrorKind::Processing, allowed.error().message);
-            publishError(m_compiled, m_source, ErrorEventType::Transformer,
-                         allowed.error().message);
-        }
-    }
+    if (m_source.status == MessageStatus::Transformed)
+        recordSourceDamage();
 
     keepFailureIfFiltered(m_source);
     if (m_source.status == MessageStatus::Error) {
@@ -534,6 +523,15 @@ void MessageProcessor::transformSource(const Diagnostics &knownWarnings, const V
             m_source.sourceMap.insert(MapKey::destinationSet, receivedSet);
     }
     storeSourceResult(knownWarnings);
+}
+
+// The source does not fail for damage, because a destination may filter the message, and the others
+// must keep their content so that a user can look at it.
+void MessageProcessor::recordSourceDamage()
+{
+    Diagnostics damage = m_compiled.warningPolicy.failing(m_source.warnings, WarningReach::Message);
+    if (!damage.isEmpty())
+        editRun(m_source).sourceDamage = std::move(damage);
 }
 
 // Commits T2: the source's result, and the first connector message of each chain as RECEIVED. After
@@ -755,11 +753,34 @@ void MessageProcessor::markProcessed(WriteBatch &batch, const ConnectorMessage &
     std::ranges::move(
         failBehindEndedChains(m_compiled, m_source, destinationMessages(), m_deleted, batch),
         std::back_inserter(m_ended));
+    storeFailureOfSource(batch);
     batch.markProcessed(m_source.messageId);
     batch.resolveEarlierWarnings(m_source);
     // That reads what the first commit of the run has stored.
     if (isIntact && runOf(m_source).isInPlace() && m_pending.waitUntilWritten())
         restoreUnchanged(*m_compiled.store, m_source, destinationMessages(), m_deleted, batch);
+}
+
+// Only the stored row gets the status ERROR, so that the reply and the handling of a file stay.
+void MessageProcessor::storeFailureOfSource(WriteBatch &batch)
+{
+    const Diagnostics causes = m_compiled.warningPolicy.failing(m_source.warnings,
+                                                                WarningReach::Itself);
+    if (causes.isEmpty() || m_source.status == MessageStatus::Error)
+        return;
+
+    // A repair goes to those in the set that have no row. A filter has meant none to get the
+    // message, whereas a wrong name may have removed any.
+    ConnectorMessage failed = m_source;
+    const bool hasLostDestination = std::ranges::any_of(
+        causes, [](const Diagnostic &each) { return each.is("unknown-destination-name"_code); });
+    if (m_source.status == MessageStatus::Filtered)
+        failed.sourceMap.insert(MapKey::destinationSet, ValueList());
+    else if (hasLostDestination)
+        failed.sourceMap.insert(MapKey::destinationSet,
+                                connectorList(enabledDestinationIds(m_compiled)));
+    batch.storeSourceMap(failed);
+    storeAsFailed(m_compiled, std::move(failed), m_source.status, causes, batch);
 }
 
 void MessageProcessor::reportFailureToSender() const

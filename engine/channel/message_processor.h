@@ -97,6 +97,7 @@ private:
     void runSourceStage();
     bool runPreprocessor();
     void transformSource(const Diagnostics &knownWarnings, const Value &receivedSet);
+    void recordSourceDamage();
     void storeSourceResult(const Diagnostics &knownWarnings);
     void storeSourceStatus(WriteBatch &batch, const Diagnostics &knownWarnings);
     void failSource(const QString &error);
@@ -108,6 +109,7 @@ private:
     void finish();
     bool runPostprocessor(ConnectorMessage &merged);
     void markProcessed(WriteBatch &batch, const ConnectorMessage &merged);
+    void storeFailureOfSource(WriteBatch &batch);
     void reportFailureToSender() const;
     void selectResponse();
     void storeUnsentResponse();

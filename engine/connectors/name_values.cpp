@@ -82,11 +82,12 @@ Result<HttpHeaders> nameValues(const ConnectorContext &context, const OutgoingMe
     const Value map = context.variable(*message.message, name);
     const QString table = QString::fromLatin1(keys.table);
     // A script may set the variable only for some messages.
-    if (map.isNull() && !name.isEmpty()) {
+    const bool isUnset = map.isNull() || (!membersOfMap(map) && map.toText().isEmpty());
+    if (isUnset && !name.isEmpty()) {
         Log::warning("connector", u"The %1 variable is not set"_s.arg(table),
                      {{"channel", context.channelName()},
                       {"message", QString::number(message.message->messageId)}});
-    } else if (!map.isNull() && !membersOfMap(map)) {
+    } else if (!isUnset && !membersOfMap(map)) {
         RETURN_IF_ERROR(message.warn(diagnostic("variable-not-a-map"_code, {table})));
     }
     return nameValues(map);

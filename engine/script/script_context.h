@@ -202,6 +202,12 @@ struct ScriptContext
     std::function<Timestamp()> uniqueTime = {};
     /// Called if a destination's script sends to an endpoint that is simulated. May be null.
     std::function<void()> noteSimulatedSend = {};
+    /// Called when the script first uses an error that `router` has returned for this target. May
+    /// be null.
+    std::function<void(const QString &)> noteRoutingErrorRead = {};
+    /// Returns whether the channel has a destination of this name, even a disabled one. May be
+    /// null.
+    std::function<bool(const QString &)> isDestination = {};
     /// If set, it gets the text of each call to a simulated endpoint, instead of the log.
     std::function<void(const QByteArray &)> listSimulatedCall = {};
 

@@ -62,6 +62,7 @@ QString concernText(StoredContentConcern concern)
         return u"another channel runs its scripts on it, and its files and global values may now be another message's"_s;
     case ResponseTransformer:
         return u"the response transformer runs, and the files and global values that it reads may now be another message's"_s;
+    case Damaged: return u"the content is known to be damaged, and would be sent as it is"_s;
     }
     Q_UNREACHABLE();
 }

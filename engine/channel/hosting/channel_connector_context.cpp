@@ -10,6 +10,7 @@
 #include "engine/channel/queue/destination_queue.h"
 #include "engine/channel/scripts/script_contexts.h"
 #include "engine/channel/warnings/message_warnings.h"
+#include "engine/model/diagnostics/diagnostic_table.h"
 
 namespace millrace {
 
@@ -156,6 +157,11 @@ Result<std::vector<RawMessage>> ChannelConnectorContext::runSourceScript(const Q
         message.warnings = unstored.warnings;
         unstored.warnings.removeIf(isRoutingWarning); // A failed call is counted once.
     }
+    // Without a message, only the source can report it.
+    const Diagnostics lost = channel().compiled().warningPolicy.failing(unstored.warnings,
+                                                                        WarningReach::Itself);
+    if (!lost.isEmpty())
+        reportSourceError(textsOf(lost).join(u'\n'));
     return std::move(*outcome.value);
 }
 

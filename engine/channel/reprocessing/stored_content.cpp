@@ -148,17 +148,7 @@ bool StoredContentCheck::hasUsableContent(const Message &message, MetaDataId id)
     // The source may since have been filtered or have failed, in a run for other destinations.
     const bool isSourceStored = source
         && (source->encoded || source->status != MessageStatus::Transformed);
-    if (!isSourceStored || !row || !isOpenFailure(*row) || !row->sent || !row->damage.isEmpty())
-        return false;
-
-    // Content that a warning has stopped must not get out this way.
-    // The last checks are part of an attempt. Those of credentials and files may pass next time.
-    Diagnostics ofContent = row->warnings;
-    ofContent.removeIf([](const Diagnostic &each) {
-        return each.is("unset-credential"_code) || each.is("replaced-file"_code);
-    });
-    const bool hasLeft = row->sendAttempts > 0 && row->sendResult != SendResult::NotSent;
-    return hasLeft || m_warningPolicy.check(ofContent).ok();
+    return isSourceStored && row && isOpenFailure(*row) && row->sent && row->damage.isEmpty();
 }
 
 StoredContentVerdict StoredContentCheck::judge(const Message &stored, MetaDataId id) const
@@ -237,6 +227,8 @@ std::set<StoredContentConcern> StoredContentCheck::concernsAt(const Message &mes
         if (hasSeenUndelivered(message, row, earlier))
             concerns.insert(StoredContentConcern::EarlierUndelivered);
     }
+    if (!m_warningPolicy.check(contentWarnings(row)))
+        concerns.insert(StoredContentConcern::Damaged);
     if (m_hasPostprocessor)
         concerns.insert(StoredContentConcern::PostprocessorSkipped);
     if (m_channel.connector(id)->properties.child("channelId"))

@@ -10,6 +10,7 @@
 #include "engine/channel/reprocessing/stored_content.h"
 #include "engine/channel/reprocessing/takeover.h"
 #include "engine/channel/scripts/script_contexts.h"
+#include "engine/channel/warnings/message_warnings.h"
 
 namespace millrace {
 
@@ -96,6 +97,10 @@ ConnectorMessage StoredContentSender::rowWithContentOf(const ConnectorMessage &f
     run.hasInexactMapsAtSend = failedRun.hasInexactMapsAtSend;
     run.addedAttachments = state.addedAttachments;
     run.beforeSend = state;
+    run.sourceDamage = failedRun.sourceDamage;
+    // The plan has said so, and has not preselected this way.
+    if (!m_compiled.warningPolicy.check(contentWarnings(failed)))
+        run.contentCheck = ContentCheck::None;
     return row;
 }
 

@@ -89,7 +89,9 @@ void takeOverFailures(const CompiledChannel &compiled, const ConnectorMessage &s
 
 void keepFailureIfFiltered(ConnectorMessage &row)
 {
-    if (row.status == MessageStatus::Filtered && runOf(row).takenOver.contains(row.metaDataId)) {
+    // A script that passes the message on with `router` often rejects it afterwards.
+    const bool hasSentNothing = row.status == MessageStatus::Filtered && row.routes == 0;
+    if (hasSentNothing && runOf(row).takenOver.contains(row.metaDataId)) {
         row.status = MessageStatus::Error;
         row.setError(ErrorKind::Processing, filteredRepairError);
     }

@@ -8,9 +8,11 @@
 #include "engine/channel/attachment/script_attachments.h"
 #include "engine/channel/faults/crash_counts.h"
 #include "engine/channel/faults/error_events.h"
+#include "engine/channel/scripts/routing_failures.h"
 #include "engine/channel/spi/template_text.h"
 #include "engine/channel/warnings/message_warnings.h"
 #include "engine/datatype/json/json_numbers.h"
+#include "engine/model/diagnostics/diagnostic_table.h"
 #include "engine/model/message/run_record.h"
 
 #include <QRegularExpression>
@@ -26,25 +28,30 @@ struct Sender
     std::stop_token halted;
     QString channelName; // Empty for a global script.
     ConnectorMessage *message; // Null if the script has none.
+    std::shared_ptr<RoutingFailures> failures;
 };
 
 // Warnings are logged, so this quotes neither a target that may be message data, as in
 // routeMessage(msg, 'Lab'), nor the error of another channel's script.
-Diagnostic routingWarning(const QString &target, const Error &error)
+QStringList routingFacts(const QString &target, const Error &error)
 {
     static const QRegularExpression plainName(uR"(^[\w .()-]{1,80}$)"_s,
                                               QRegularExpression::UseUnicodePropertiesOption);
     const QString reason = error.code == ErrorCode::NotFound ? u"There is no such channel"_s
         : Log::reason(error).isConfidential                  ? u"It refused the message"_s
                                                              : error.message;
-    return target.contains(plainName) ? diagnostic("routing-failed"_code, {target, reason})
-                                      : diagnostic("routing-failed/unnamed"_code, {reason});
+    return {target.contains(plainName) ? target : u"…"_s, reason};
 }
 
 // Few scripts look at the response, so the failure is also logged and stored with the message.
 Response routingFailed(const Sender &sender, const QString &target, const Error &error)
 {
-    const Diagnostic warning = routingWarning(target, error);
+    // A repair does not run a reader's script or a batch script again.
+    const bool isBeforeMessage = sender.message && sender.message->messageId == 0
+        && sender.message->channelId.isEmpty();
+    const Diagnostic warning = diagnostic(isBeforeMessage ? "input-routing-failed"_code
+                                                          : "routing-failed"_code,
+                                          routingFacts(target, error));
     if (sender.halted.stop_requested()) {
         // A halt reaches scripts a moment after it ends waits. A script must not carry on in
         // between. Recovery routes its message again.
@@ -57,7 +64,7 @@ Response routingFailed(const Sender &sender, const QString &target, const Error 
                          ? QString::number(sender.message->messageId)
                          : QString()}});
         if (sender.message) {
-            sender.message->addWarning(scriptWarning(warning));
+            sender.failures->add(*sender.message, target, scriptWarning(warning));
             sender.message->addUnconfirmedReason(UnconfirmedReason::FailedRouting);
         }
     }
@@ -85,6 +92,34 @@ std::optional<Response> route(ConnectorHost &host, const Sender &sender, const Q
     if (isLinked)
         ++sender.message->routes;
     return *outcome;
+}
+
+std::shared_ptr<RoutingFailures> watchRoutingResults(ScriptContext &context,
+                                                     ConnectorMessage &message)
+{
+    auto failures = std::make_shared<RoutingFailures>();
+    context.noteRoutingErrorRead = [failures, &message](const QString &target) {
+        failures->markAsRead(message, target);
+    };
+    return failures;
+}
+
+// A script that routes the message comes before the check that would have stopped it. One that runs
+// after a send may report that very failure.
+Diagnostics damageToPassOn(const CompiledChannel &compiled, const ConnectorMessage &message)
+{
+    const bool isBeforeSend = message.status == MessageStatus::Received
+        || message.status == MessageStatus::Queued;
+    if (!isBeforeSend)
+        return {};
+
+    const RunRecord &run = runOf(message);
+    const Diagnostics damage = compiled.warningPolicy.failing(run.sourceDamage + message.warnings,
+                                                              WarningReach::Message);
+    if (compiled.warningPolicy.check(damage, run.contentCheck))
+        return {};
+    return {diagnostic("routed-damage"_code,
+                       {compiled.config.name, QString::fromUtf8(damage.first().code)})};
 }
 
 using UniqueTime = std::function<Timestamp()>;
@@ -153,6 +188,9 @@ ScriptContext channelScriptContext(const CompiledChannel &compiled)
     context.channelName = compiled.config.name;
     context.maps = sharedMaps(compiled);
     context.destinations = compiled.destinationNames;
+    context.isDestination = [&compiled](const QString &name) {
+        return std::ranges::count(compiled.config.destinations, name, &ConnectorConfig::name) > 0;
+    };
     context.services = compiled.scriptServices;
     context.attachments = std::make_shared<ChannelAttachments>(compiled, compiled.storage, nullptr,
                                                                nullptr);
@@ -162,13 +200,9 @@ ScriptContext channelScriptContext(const CompiledChannel &compiled)
     return context;
 }
 
-} // namespace
-
-ScriptRouter scriptRouter(ConnectorHost *host, ScriptPool &scripts,
-                          std::shared_ptr<const MessageTrail> trail, const QString &channelName,
-                          ConnectorMessage *unstored)
+ScriptRouter routerOf(ConnectorHost *host, const Sender &sender,
+                      std::shared_ptr<const MessageTrail> trail)
 {
-    const Sender sender{scripts, trail->halted, channelName, unstored};
     return [host, sender, trail = std::move(trail)](const QString &target, bool byId,
                                                     RawMessage message) {
         message.outputDurability = Durability::Durable; // The script may delete its input next.
@@ -177,6 +211,14 @@ ScriptRouter scriptRouter(ConnectorHost *host, ScriptPool &scripts,
             message.origin = MessageOrigin{trail->channelId};
         return route(*host, sender, target, byId, std::move(message));
     };
+}
+
+} // namespace
+
+ScriptRouter scriptRouter(ConnectorHost *host, ScriptPool &scripts,
+                          const std::shared_ptr<const MessageTrail> &trail)
+{
+    return routerOf(host, {scripts, trail->halted, {}, nullptr, nullptr}, trail);
 }
 
 ScriptMaps sharedMaps(const CompiledChannel &compiled)
@@ -250,11 +292,13 @@ ScriptContext scriptContext(const CompiledChannel &compiled, ConnectorMessage &m
         work = std::make_shared<CrashCount::Scope>(processing.trail->crashCount,
                                                    CrashCount::Scope::Work);
     const auto earlierRoutes = earlierRoutesOf(message, EarlierRoutes::Sender::Script);
-    context.router = [&compiled, &pending, &processing, &message, earlierRoutes,
+    const auto failures = watchRoutingResults(context, message);
+    context.router = [&compiled, &pending, &processing, &message, earlierRoutes, failures,
                       work](const QString &target, bool byId,
                             RawMessage raw) -> std::optional<Response> {
         const CrashCount::Scope pause(processing.trail->crashCount, CrashCount::Scope::Pause);
-        const Sender sender{*compiled.scripts, processing.stop, compiled.config.name, &message};
+        const Sender sender{*compiled.scripts, processing.stop, compiled.config.name, &message,
+                            failures};
         if (const auto settled = pending.waitUntilWritten(); !settled)
             return routingFailed(sender, target, settled.error());
         if (processing.trail->defersSync)
@@ -265,6 +309,7 @@ ScriptContext scriptContext(const CompiledChannel &compiled, ConnectorMessage &m
                                    processing.storage.enabled ? processing.messageId : 0,
                                    message.metaDataId};
         raw.earlierRoutes = earlierRoutes;
+        raw.warnings += damageToPassOn(compiled, message);
         if (raw.sourceMap.contains(MapKey::sourceMessageId))
             raw.run = std::make_shared<const RunRecord>(RunRecord{.imitatesChannelWriter = true});
         return route(*compiled.host, sender, target, byId, std::move(raw));
@@ -278,8 +323,10 @@ ScriptContext scriptContext(const CompiledChannel &compiled,
     ScriptContext context = channelScriptContext(compiled);
     context.uniqueTime = uniqueTimeFor(compiled, std::make_shared<ScriptClock::Reservation>());
     context.replacer = std::bind_front(replaceValuesAndWarn, nullptr, context.uniqueTime);
-    context.router = scriptRouter(compiled.host, *compiled.scripts, sender, compiled.config.name,
-                                  unstored);
+    context.router = routerOf(compiled.host,
+                              {*compiled.scripts, sender->halted, compiled.config.name, unstored,
+                               unstored ? watchRoutingResults(context, *unstored) : nullptr},
+                              sender);
     context.warn = [&compiled, unstored](const Diagnostic &warning) {
         if (unstored)
             unstored->addWarning(scriptWarning(warning));

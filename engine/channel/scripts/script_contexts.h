@@ -30,11 +30,10 @@ ScriptContext lifecycleScriptContext(const CompiledChannel &compiled,
 ScriptContext scriptContext(const CompiledChannel &compiled,
                             std::shared_ptr<const MessageTrail> sender,
                             ConnectorMessage *unstored = nullptr);
-/// Returns the `router` of a script without a stored message. It stops `scripts` if `trail` is
-/// halted. It logs a failure with `channelName`, and adds a warning to `unstored`.
+/// Returns the `router` of a global script. It stops `scripts` if `trail` is
+/// halted. It logs a failure.
 ScriptRouter scriptRouter(ConnectorHost *host, ScriptPool &scripts,
-                          std::shared_ptr<const MessageTrail> trail,
-                          const QString &channelName = {}, ConnectorMessage *unstored = nullptr);
+                          const std::shared_ptr<const MessageTrail> &trail);
 
 /// Returns the global channel, global and configuration maps.
 ScriptMaps sharedMaps(const CompiledChannel &compiled);

@@ -50,6 +50,14 @@ Diagnostics inputWarnings(const RawMessage &raw, const QStringList &mappedTitles
     return warnings;
 }
 
+Diagnostics warningsOfInput(const ConnectorMessage &source)
+{
+    Diagnostics kept = source.warnings;
+    kept.removeIf(
+        [](const Diagnostic &each) { return each.type().lifetime != WarningLifetime::Input; });
+    return kept;
+}
+
 Diagnostic scriptWarning(Diagnostic warning)
 {
     warning.origin = Diagnostic::Origin::Script;
@@ -63,7 +71,19 @@ Diagnostic scriptWarning(DiagnosticCode code, QStringList arguments)
 
 bool isRoutingWarning(const Diagnostic &warning)
 {
-    return warning.is("routing-failed"_code);
+    return warning.is("input-routing-failed"_code) || warning.is("routing-error-read"_code);
+}
+
+bool isAboutAttempt(const Diagnostic &warning)
+{
+    return warning.is("unset-credential"_code) || warning.is("replaced-file"_code);
+}
+
+Diagnostics contentWarnings(const ConnectorMessage &row)
+{
+    Diagnostics warnings = runOf(row).sourceDamage + row.warnings;
+    warnings.removeIf(isAboutAttempt);
+    return warnings;
 }
 
 void removeOutdated(Diagnostics &warnings, WarningLifetime repeated)
@@ -74,38 +94,6 @@ void removeOutdated(Diagnostics &warnings, WarningLifetime repeated)
             : WarningLifetime::Attempt;
         return std::max(least, warning.type().lifetime) <= repeated;
     });
-}
-
-bool WarningPolicy::isOff(const Diagnostic &warning) const
-{
-    return levels().levelOf(warning) == DiagnosticLevel::Off;
-}
-
-void WarningPolicy::removeSilenced(Diagnostics &warnings, const Diagnostics &stored) const
-{
-    warnings.removeIf(
-        [&](const Diagnostic &each) { return !stored.contains(each) && isOff(each); });
-}
-
-Result<void> WarningPolicy::check(const Diagnostics &warnings) const
-{
-    if (warnings.isEmpty())
-        return {};
-
-    const DiagnosticLevels current = levels();
-    Diagnostics failing = warnings;
-    failing.removeIf(
-        [&](const Diagnostic &each) { return current.levelOf(each) != DiagnosticLevel::Fail; });
-    if (failing.isEmpty())
-        return {};
-
-    const bool failsByItself = DiagnosticLevels{current.chosen}.levelOf(failing.first())
-        == DiagnosticLevel::Fail;
-    const QString reason = failsByItself
-        ? u"the level of %1 is Fail"_s.arg(QString::fromUtf8(failing.first().code))
-        : u"warnings are errors (warningsAsErrors)"_s;
-    return Error{ErrorCode::Invalid,
-                 u"Not sent, because %1: %2"_s.arg(reason, textsOf(failing).join(u' '))};
 }
 
 bool LoggedWarnings::admit(MetaDataId connector, const QString &warning)

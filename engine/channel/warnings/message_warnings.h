@@ -2,10 +2,10 @@
 #pragma once
 
 /// \file
-/// Finds doubtful content and applies the WarningPolicy; see docs/reference/warnings.md.
+/// Finds doubtful content; see docs/reference/warnings.md.
 /// The functions are thread-safe.
 
-#include "engine/model/diagnostics/diagnostic_levels.h"
+#include "engine/channel/warnings/warning_policy.h"
 #include "engine/model/message/message.h"
 
 #include <chrono>
@@ -21,33 +21,21 @@ enum class WarningLifetime;
 bool hasUndecodableBytes(const QByteArray &text);
 /// Returns the warnings about what a source received. See ChannelServices for `mappedTitles`.
 Diagnostics inputWarnings(const RawMessage &raw, const QStringList &mappedTitles);
+/// Returns the warnings of `source` that still hold if its Raw content is processed again, but
+/// that cannot be found in that content.
+Diagnostics warningsOfInput(const ConnectorMessage &source);
 /// Returns a warning that arose while a filter, transformer or other script ran.
 Diagnostic scriptWarning(Diagnostic warning);
 Diagnostic scriptWarning(DiagnosticCode code, QStringList arguments = {});
-/// Returns whether `warning` says that a `router` call has failed.
+/// Returns whether `warning` says that a `router` call has failed before there was a message.
 bool isRoutingWarning(const Diagnostic &warning);
+/// Returns whether `warning` is about a credential or a file, which may be different at the next
+/// attempt, and not about the content.
+bool isAboutAttempt(const Diagnostic &warning);
+/// Returns the warnings of `row` and of its source that are about the content that it has built.
+Diagnostics contentWarnings(const ConnectorMessage &row);
 /// Removes the warnings that do not outlast `repeated`, which a queue is about to do again.
 void removeOutdated(Diagnostics &warnings, WarningLifetime repeated);
-
-/// Applies the levels that the user has chosen to the warnings of a channel. Thread-safe.
-class WarningPolicy
-{
-public:
-    WarningPolicy() = default;
-    /// `levels` is called for each message that has a warning, so a change applies at once.
-    explicit WarningPolicy(std::function<DiagnosticLevels()> levels) : m_levels(std::move(levels))
-    {}
-
-    DiagnosticLevels levels() const { return m_levels ? m_levels() : DiagnosticLevels(); }
-    bool isOff(const Diagnostic &warning) const;
-    /// Removes the warnings that are turned off, except for the `stored` ones.
-    void removeSilenced(Diagnostics &warnings, const Diagnostics &stored = {}) const;
-    /// Fails with Invalid if a message with these warnings must not be sent.
-    Result<void> check(const Diagnostics &warnings) const;
-
-private:
-    std::function<DiagnosticLevels()> m_levels;
-};
 
 /// Keeps a warning that many messages of a channel share from flooding the log. Thread-safe.
 class LoggedWarnings

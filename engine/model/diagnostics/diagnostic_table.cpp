@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/model/diagnostics/diagnostic_table.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 #include <string_view>
 
@@ -29,6 +31,13 @@ bool DiagnosticType::allows(DiagnosticLevel chosen) const
     case LevelChoice::Any: return true;
     }
     Q_UNREACHABLE();
+}
+
+QString DiagnosticType::plainRemedy() const
+{
+    // Code may look like a link, as in `msg[0](1)`, but never ends in a page.
+    static const QRegularExpression link(uR"(\[([^\]]+)\]\([^)]*(?:\.md|#)[^)]*\))"_s);
+    return QString::fromUtf8(remedy).replace(link, uR"(\1)"_s).remove(u'`').remove(u"**"_s);
 }
 
 QString DiagnosticType::helpPage() const

@@ -45,6 +45,7 @@ enum class WarningLifetime {
     Attempt, ///< Until the templates are filled in again.
     Transformation, ///< Until the filter and transformer run again.
     Message, ///< For good, because it records something that has happened.
+    Input, ///< Also when the message is processed again, because it is about how that arrived.
 };
 
 /// Properties that the codes of several problems share.
@@ -80,6 +81,8 @@ struct DiagnosticType
 
     /// Returns whether the user can choose that level. A problem that is an error stays one.
     bool allows(DiagnosticLevel chosen) const;
+    /// Returns `remedy` without its Markdown.
+    QString plainRemedy() const;
     /// Returns the code's entry in the documentation, relative to its folder.
     QString helpPage() const;
 };

@@ -13,12 +13,41 @@ std::vector<DiagnosticType> runningScriptRows()
     return {
         {.code = "routing-failed",
          .category = DiagnosticCategory::Message,
+         .level = DiagnosticLevel::Fail,
          .choice = LevelChoice::Any,
-         .failsWithWarningsAsErrors = true,
-         .meaning = "A call of `router` has failed, which it says only by its result. The "
-                    "message is Unconfirmed even if this warning is off.",
-         .texts = {{"", "router could not send a message to \"%1\": %2"},
-                   {"unnamed", "router could not send a message to its target: %1"}}},
+         .reach = WarningReach::Itself,
+         .meaning = "The target of a `router` call has not stored the message, and the script has "
+                    "not read the result.",
+         .remedy = "Start that channel or correct its name, and process the message again.",
+         .texts = {{"", "router could not send a message to \"%1\": %2."},
+                   {"unnamed", "router could not send a message to its target: %1."}}},
+        {.code = "input-routing-failed",
+         .category = DiagnosticCategory::Message,
+         .level = DiagnosticLevel::Fail,
+         .choice = LevelChoice::Any,
+         .reach = WarningReach::Itself,
+         .lifetime = WarningLifetime::Input,
+         .meaning = "Like `routing-failed`, in the script of a reader or a batch, which a repair "
+                    "does not run.",
+         .remedy = "Start that channel or correct its name, and have the input read again. Then "
+                   "mark this message as resolved.",
+         .texts = {{"", "router could not send a message to \"%1\": %2."}}},
+        {.code = "routing-error-read",
+         .category = DiagnosticCategory::Message,
+         .choice = LevelChoice::Any,
+         .meaning =
+             "The target of a `router` call has not stored the message, and the script has read "
+             "that in the result. The message is Unconfirmed even if this warning is off.",
+         .texts = {{"", "router could not send a message to \"%1\": %2."}}},
+        {.code = "routed-damage",
+         .category = DiagnosticCategory::Message,
+         .level = DiagnosticLevel::Fail,
+         .choice = LevelChoice::Any,
+         .lifetime = WarningLifetime::Input,
+         .meaning =
+             "A script has routed this message while its own had a warning with the level Fail.",
+         .remedy = "Correct the cause in that channel, and process its message again.",
+         .texts = {{"", "The channel \"%1\" has made this message from a damaged one (%2)."}}},
         {.code = "channel-operation-failed",
          .category = DiagnosticCategory::Message,
          .choice = LevelChoice::Any,
@@ -44,19 +73,27 @@ std::vector<DiagnosticType> runningScriptRows()
          .texts = {{"", "%1 is simulated, and has no recorded answer to a script's call."}}},
         {.code = "unknown-destination-name",
          .category = DiagnosticCategory::Message,
+         .level = DiagnosticLevel::Fail,
          .choice = LevelChoice::Any,
-         .failsWithWarningsAsErrors = true,
+         .reach = WarningReach::Itself,
          .meaning = "A script has chosen a destination that the channel does not have, so the "
                     "message may reach none.",
-         .texts = {{"",
-                    "destinationSet.removeAllExcept() got a name that no enabled destination "
-                    "has."}}},
-        {.code = "lookup-incomplete",
+         .remedy =
+             "Correct the name, or call `destinationSet.removeAll()` to send the message nowhere.",
+         .texts = {{"", "destinationSet.removeAllExcept() got a name that no destination has."}}},
+        {.code = "disabled-destination",
          .category = DiagnosticCategory::Message,
          .choice = LevelChoice::Any,
-         .failsWithWarningsAsErrors = true,
+         .meaning = "A script has chosen a destination that is turned off.",
+         .texts = {{"",
+                    "destinationSet.removeAllExcept() got the name of a disabled destination."}}},
+        {.code = "lookup-incomplete",
+         .category = DiagnosticCategory::Message,
+         .level = DiagnosticLevel::Fail,
+         .choice = LevelChoice::Any,
          .meaning = "A [lookup table](lookup_tables.md#in-scripts) is missing, or a script got "
                     "only a part of it.",
+         .remedy = "Create the table, or pass `getMatching()` the limit that you want.",
          .texts = {{"missing",
                     "LookupHelper found nothing, because there is no lookup table \"%1\"."},
                    {"cut", "LookupHelper.getMatching() returned only the first %1 rows."}}},
@@ -67,11 +104,7 @@ std::vector<DiagnosticType> runningScriptRows()
          .meaning = "A script reads an object or XML that was [stored as "
                     "text](scripting.md#objects-in-maps).",
          .remedy = "Put text into the map, and parse it where it is needed.",
-         .texts = {{"xml",
-                    "An element was read from text instead of XML. XML in a map becomes text "
-                    "when its message is read back from the database, so use new "
-                    "XML(String(…))."},
-                   {"",
+         .texts = {{"",
                     "The variable \"%1\" was an object or array, but is JSON text now that the "
                     "message has been read back from the database. Put JSON.stringify() of it "
                     "into the map, and parse that."},
@@ -79,6 +112,23 @@ std::vector<DiagnosticType> runningScriptRows()
                     "A variable was an object or array, but is JSON text now that the message "
                     "has been read back from the database. Put JSON.stringify() of it into the "
                     "map, and parse that."}}},
+        {.code = "member-of-text",
+         .category = DiagnosticCategory::Message,
+         .level = DiagnosticLevel::Fail,
+         .choice = LevelChoice::Any,
+         .meaning = "A script asks the text of XML or JSON for one of its members, and gets "
+                    "nothing. An object in a map [becomes text](scripting.md#objects-in-maps) when "
+                    "its message is read back from the database.",
+         .remedy = "Parse the variable with `new XML()` or `JSON.parse()` first.",
+         .texts = {{"", "A member was read from the text of XML or JSON, which has no members."}}},
+        {.code = "mapper-lacks-class",
+         .category = DiagnosticCategory::Message,
+         .level = DiagnosticLevel::Fail,
+         .choice = LevelChoice::Any,
+         .meaning = "A Mapper has used its default value, because a Java class is missing.",
+         .remedy = "Add the class to a resource of the channel, or correct its name.",
+         .texts = {{"",
+                    "A Mapper used its default value, because the Java class %1 was not found."}}},
         {.code = "unavailable-in-script",
          .category = DiagnosticCategory::Message,
          .choice = LevelChoice::Any,
@@ -89,8 +139,6 @@ std::vector<DiagnosticType> runningScriptRows()
          .remedy = "For a charset or an algorithm, set the channel's Java to JVM.",
          .texts = {{"algorithm", "An algorithm is unknown. If Java has it, set Java to JVM."},
                    {"charset", "A charset is unknown. If Java has it, set Java to JVM."},
-                   {"class",
-                    "A Mapper used its default value, because the Java class %1 was not found."},
                    {"database", "The settings of a database connection were not accepted."},
                    {"thread", "A function in a Java thread made a call that is not supported."}}},
         {.code = "sql-division",
@@ -105,9 +153,10 @@ std::vector<DiagnosticType> runningScriptRows()
                     "of getInt() or length as an integer. Pass a java.lang.Integer or Double."}}},
         {.code = "unreadable-attachment",
          .category = DiagnosticCategory::Message,
+         .level = DiagnosticLevel::Fail,
          .choice = LevelChoice::Any,
-         .failsWithWarningsAsErrors = true,
          .meaning = "A script has asked for an attachment or a DICOM slice that cannot be read.",
+         .remedy = "Check the attachment on the Attachments tab, or the number of the slice.",
          .texts = {{"", "An attachment could not be read."},
                    {"slice", "DICOMUtil converted nothing, because the image has no such slice."}}},
         {.code = "metadata-value",
@@ -164,10 +213,12 @@ std::vector<DiagnosticType> sendingWarningRows()
                    {"plain", "%1"}}},
         {.code = "variable-not-a-map",
          .category = DiagnosticCategory::Message,
+         .level = DiagnosticLevel::Fail,
          .choice = LevelChoice::Any,
          .meaning = "The variable for a sender's headers or parameters holds something other "
-                    "than a map. One that is not set is only logged.",
-         .texts = {{"", "The variable for the %1 is not a map, so they are left out."}}},
+                    "than a map. One that is empty or not set is only logged.",
+         .remedy = "Put a map or an object into that variable.",
+         .texts = {{"", "The variable for the %1 is not a map, so they would be left out."}}},
     };
 }
 
@@ -259,7 +310,11 @@ std::vector<DiagnosticType> deliveryWarningRows()
          .texts = {{"", "Only %1 of %2 clients took the message."}}},
         {.code = "unstored-target-failed",
          .category = DiagnosticCategory::Message,
+         .level = DiagnosticLevel::Fail,
+         .choice = LevelChoice::Any,
+         .reach = WarningReach::Itself,
          .meaning = "The target of a Channel Writer has failed, and its storage is disabled.",
+         .remedy = "Correct the cause there, and process this message again.",
          .texts = {{"",
                     "The target channel has failed, and stores no messages. Its log has the "
                     "reason."}}},

@@ -70,6 +70,7 @@ enum class StoredContentConcern {
     EarlierRun, ///< The last run has made no content, so that of an EarlierRun is sent.
     ChannelWriter, ///< The scripts of its target run now, with today's files and global values.
     ResponseTransformer, ///< Its steps run now, likewise.
+    Damaged, ///< It has a warning with the level Fail, and would be sent as it is.
 };
 
 /// Describes a failed attempt that was overwritten, by a retry or when the message was reprocessed

@@ -45,7 +45,8 @@ auto storedMembers(RunRecord &run)
                     std::ignore, std::ignore, run.hasInexactMapsAtSend, run.sendsByScript,
                     run.beforeSend, run.addedAttachments, run.replacedAttachments, run.inexactKeys,
                     run.handedOn, run.refusals, run.retryAfterMillis, run.addressDigest,
-                    run.keptPlaces, run.credentialsDigest, run.contribution);
+                    run.keptPlaces, run.credentialsDigest, run.contribution, run.sourceDamage,
+                    run.contentCheck);
 }
 
 auto storedMembers(Content &content)
@@ -193,7 +194,7 @@ bool RunRecord::isAlwaysStored() const
 {
     return !replaces.empty() || !takenOver.empty() || isEdited || imitatesChannelWriter
         || sendsByScript || !addedAttachments.isEmpty() || !sourceResponses.isEmpty()
-        || wasAnsweredWithError || contribution;
+        || wasAnsweredWithError || contribution || !sourceDamage.isEmpty();
 }
 
 bool RunRecord::skips(MetaDataId destination) const
@@ -210,7 +211,8 @@ Result<RunRecord> RunRecord::fromStored(const QByteArray &stored)
 {
     QCborParserError parsing;
     const QCborValue members = QCborValue::fromCbor(stored, &parsing);
-    RunRecord run;
+    // A record without this member was written when its content had passed only these levels.
+    RunRecord run{.contentCheck = ContentCheck::ChosenLevels};
     if (parsing.error != QCborError::NoError || !members.isArray() || !readCbor(members, run))
         return Error{ErrorCode::Corrupt, u"the record of its run cannot be read"_s};
     return run;
@@ -261,7 +263,8 @@ RunRecord recordForNext(const RunRecord &before)
             .mayHaveArrivedAt = before.mayHaveArrivedAt,
             .inputs = before.inputs,
             .replacedAttachments = before.replacedAttachments,
-            .keptPlaces = before.keptPlaces};
+            .keptPlaces = before.keptPlaces,
+            .sourceDamage = before.sourceDamage};
 }
 
 bool survivesStorage(const ValueMap &map)
@@ -496,6 +499,7 @@ QString concernName(StoredContentConcern concern)
     case EarlierRun: return u"earlier-run"_s;
     case ChannelWriter: return u"channel-writer"_s;
     case ResponseTransformer: return u"response-transformer"_s;
+    case Damaged: return u"damaged"_s;
     }
     return {};
 }

@@ -55,6 +55,13 @@ struct KeptPlace
     QueuePlace place = 0;
 };
 
+/// Which warnings keep a destination from sending its content. The values are stored.
+enum class ContentCheck {
+    AllLevels, ///< Each one whose level is Fail.
+    ChosenLevels, ///< Only those to which a user has given that level.
+    None, ///< A user has chosen to send damaged content as it is.
+};
+
 /// The record of one run at one connector. A destination begins with a copy of the record of the
 /// connector before it; see recordForNext().
 struct RunRecord
@@ -115,6 +122,12 @@ struct RunRecord
     QByteArray credentialsDigest = {};
     /// What this destination has done to the maps. It is recorded when a later run replaces it.
     std::optional<SkippedDestination> contribution = {};
+
+    // What keeps its content from being sent.
+
+    /// The warnings of the source that fail each destination. A queue does not load the source.
+    Diagnostics sourceDamage = {};
+    ContentCheck contentCheck = ContentCheck::AllLevels;
 
     /// Returns whether the record matters even if its connector succeeds. For the others, see
     /// WriteBatch::storeRun().

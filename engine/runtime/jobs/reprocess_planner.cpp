@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/runtime/jobs/reprocess_planner.h"
+#include "engine/channel/warnings/message_warnings.h"
 
 #include "engine/model/config/retry_settings.h"
 #include "engine/model/config/storage_settings.h"
@@ -687,6 +688,7 @@ Result<void> ReprocessPlanner::addInput(const Subject &subject, ReprocessStep &s
     input.sourceMap.insert(MapKey::replaced, overwrites);
     input.destinationIds = decision.destinations;
     input.run = run;
+    input.warnings = warningsOfInput(message.connectorMessages.front());
 
     Reprocessing &reprocessing = input.reprocessing.emplace(Reprocessing{message.messageId});
     for (const Message &member : subject.family) {

@@ -101,11 +101,12 @@ const missingMember = (object, name) => {
         warnOfElementInText(String(object), name);
     return getter?.call(object);
 };
-// As in OIE, XML in a map is stored as its markup, which has no children.
+// As in OIE, XML or an object in a map is stored as its text, which has no members.
 const warnOfElementInText = (text, name) => {
-    if (text.startsWith('<') && (text.includes(`</${name}>`) || text.includes(`<${name} `))) {
-        kit.native.warn('object-became-text/xml');
-    }
+    const hasElement =
+        text.startsWith('<') && (text.includes(`</${name}>`) || text.includes(`<${name} `));
+    if (hasElement || (text.startsWith('{') && text.includes(`"${name}":`)))
+        kit.native.warn('member-of-text');
 };
 // Returns the getter or setter of a bean property, if Java or the built-in class has one.
 const accessorOf = (object, name, prefixes, parameters) => {

@@ -292,7 +292,8 @@ JSValue destinationId(JSContext *context, JSValueConst, int argc, JSValueConst *
         if (destination.name == name)
             return JS_NewInt32(context, destination.metaDataId);
     }
-    return JS_NewInt32(context, -1);
+    const bool isDisabled = c->isDestination && c->isDestination(name);
+    return JS_NewInt32(context, isDisabled ? -2 : -1);
 }
 
 JSValue destinationSet(JSContext *context, JSValueConst, int, JSValueConst *)
@@ -450,7 +451,15 @@ JSValue route(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     std::optional<Response> response;
     if (!call.send(context, response))
         return JS_EXCEPTION;
-    return response ? newResponseObject(context, *response) : JS_NULL;
+    if (!response)
+        return JS_NULL;
+    if (response->status != MessageStatus::Error)
+        return newResponseObject(context, *response);
+    return newWatchedResponse(context, *response, [channel](JSContext *user) {
+        const HostRun *run = Host::of(user).run();
+        if (run && run->context->noteRoutingErrorRead)
+            run->context->noteRoutingErrorRead(channel);
+    });
 }
 
 // alert(text): publishes an error event that can trigger alerts.

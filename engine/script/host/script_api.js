@@ -176,7 +176,7 @@ const __steps = Object.freeze({
     // The value of a Mapper whose mapping has thrown `error`.
     noValue(error) {
         if (typeof error?.missingClass_ === 'string')
-            native.warn('unavailable-in-script/class', error.missingClass_);
+            native.warn('mapper-lacks-class', error.missingClass_);
         return '';
     },
     xslt(source, stylesheet, factory) {
@@ -196,6 +196,7 @@ const __steps = Object.freeze({
 
 const responseOf = (status) => (message) => new native.Response(status, message);
 const unknownId = -1;
+const disabledId = -2;
 const asId = (value) =>
     (kit.calls.isNumber(value) ? Math.trunc(Number(value)) : native.destinationId(String(value)));
 const isObject = (value) => typeof value === 'object' && value !== null && !isJava(value)
@@ -223,13 +224,14 @@ const destinationSet = Object.freeze(checkMethods('DestinationSet', {
     },
     removeAllExcept(values) {
         const ids = asIds(values);
-        const hasUnknownName =
-            (isList(values) || !kit.calls.isNumber(values)) && ids.includes(unknownId);
-        if (hasUnknownName) { // The name may come from the message, so it is not quoted.
+        const hasNames = isList(values) || !kit.calls.isNumber(values);
+        // The name may come from the message, so it is not quoted.
+        if (hasNames && ids.includes(unknownId))
             native.warn('unknown-destination-name');
-            if (!isList(values))
-                kit.noteDifference?.('oie-argument-type/unknown-destination');
-        }
+        if (hasNames && ids.includes(disabledId))
+            native.warn('disabled-destination');
+        if (hasNames && !isList(values) && ids[0] < 0)
+            kit.noteDifference?.('oie-argument-type/unknown-destination');
         return keepDestinations((id) => ids.includes(id));
     },
     removeAll() { return keepDestinations(() => false); },

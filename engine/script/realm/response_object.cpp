@@ -35,9 +35,17 @@ struct ResponseObject
     Response response;
     FetchResponse fetch = {}; // Set while `response` is a placeholder.
     bool lacksStatus = false; // The script has given it none, so it counts as SENT.
+    std::function<void(JSContext *)> onUse = {};
+
+    void noteUse(JSContext *context)
+    {
+        if (onUse)
+            std::exchange(onUse, nullptr)(context);
+    }
 
     bool settle(JSContext *context, ResponseUse use)
     {
+        noteUse(context);
         if (!fetch)
             return true;
         const std::optional<Response> real = fetch(context, use);
@@ -81,6 +89,7 @@ JSValue getField(JSContext *context, JSValueConst self, int field)
     // The placeholder's status will do, so that checking for an error routes nothing.
     if (!object || (field != FieldStatus && !object->settle(context, ResponseUse::Read)))
         return JS_EXCEPTION;
+    object->noteUse(context);
     const Response *response = &object->response;
     if (field == FieldStatus)
         noteMissingStatus(context, *object);
@@ -291,6 +300,15 @@ JSValue newResponseObject(JSContext *context, const Response &response)
     const JSValue object = JS_NewObjectClass(context, int(responseClasses().response));
     if (!JS_IsException(object))
         JS_SetOpaque(object, new ResponseObject{response});
+    return object;
+}
+
+JSValue newWatchedResponse(JSContext *context, const Response &response,
+                           std::function<void(JSContext *)> onUse)
+{
+    const JSValue object = newResponseObject(context, response);
+    if (!JS_IsException(object))
+        objectOf(context, object)->onUse = std::move(onUse);
     return object;
 }
 

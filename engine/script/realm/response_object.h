@@ -18,6 +18,9 @@ void installResponseObjects(JSContext *context);
 
 /// Creates a script object that holds a copy of `response`.
 JSValue newResponseObject(JSContext *context, const Response &response);
+/// Like newResponseObject(), but calls `onUse` when a script first reads it or passes it on.
+JSValue newWatchedResponse(JSContext *context, const Response &response,
+                           std::function<void(JSContext *)> onUse);
 /// How a script uses a response.
 enum class ResponseUse {
     Read, ///< It sets a property, or gets another one than the status.

@@ -292,7 +292,7 @@ ENUM(ReprocessWay, StoredContent, ProcessAgain);
 ENUM(StoredContentObstacle, NoContent, Script, MapsNotStored, Address, Imported, Waiting);
 ENUM(StoredContentConcern, ChannelEdited, CodeEdited, ConfigurationMapEdited, LookupTableEdited,
      EditsUnknown, EarlierUndelivered, FollowerSkipped, PostprocessorSkipped, EarlierRun,
-     ChannelWriter, ResponseTransformer);
+     ChannelWriter, ResponseTransformer, Damaged);
 ENUM(ReplacementReason, EarlierTry, RoutedAgain, Corrected);
 ENUM(ResolveRequest::Reach, Path, Message);
 ENUM(ResolveRequest::Action, Resolve, Reopen);

@@ -174,14 +174,14 @@ bool hasRedone(const MessageSummary &copy, const MessageSummary &earlier, MetaDa
 // Returns whether a copy would get `warning` too, unless its cause has been corrected.
 bool isCheckedAgainByCopy(const Diagnostic &warning, MetaDataId connector)
 {
-    if (warning.type().lifetime == WarningLifetime::Message || warning.is("unclassified"_code))
+    if (warning.type().lifetime >= WarningLifetime::Message || warning.is("unclassified"_code))
         return false;
 
     // These can come from the source connector or the splitting of a batch, which a copy bypasses.
     constexpr DiagnosticCode ofReceiving[] = {
         "changed-header"_code,      "channel-operation-failed"_code,
         "charset-mismatch"_code,    "file-operation-failed"_code,
-        "routing-failed"_code,      "unclosed-quote"_code,
+        "routing-error-read"_code,  "unclosed-quote"_code,
         "undeclared-utf8"_code,     "unread-batch"_code,
         "unset-reply-variable"_code};
     return connector != sourceMetaDataId

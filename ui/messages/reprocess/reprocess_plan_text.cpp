@@ -85,6 +85,9 @@ QString concernText(StoredContentConcern concern)
     case ResponseTransformer:
         return ReprocessPlanTr::tr("The response transformer runs. Files and global values that it "
                                    "reads may now be those of another message.");
+    case Damaged:
+        return ReprocessPlanTr::tr(
+            "The content is known to be damaged, and would be sent as it is.");
     }
     Q_UNREACHABLE();
 }

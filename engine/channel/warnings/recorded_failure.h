@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/channel/compiled_channel.h"
+
+namespace millrace {
+
+/// Adds to `batch` that `row`, which has finished, is a failure for `causes`, and reports that.
+/// `stored` is its status in the database. It takes a copy, because the reply, the chain and the
+/// scripts that follow go on with the status that the connector has reached. Thread-safe.
+void storeAsFailed(const CompiledChannel &compiled, ConnectorMessage row, MessageStatus stored,
+                   const Diagnostics &causes, WriteBatch &batch);
+
+} // namespace millrace
