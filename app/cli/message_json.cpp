@@ -239,7 +239,9 @@ static void setOutcomeInJson(MessageOutcome outcome, const std::vector<Connector
                     unconfirmedReasonName(unconfirmedReasonOf(connectors, continuations)));
 
     const auto next = std::ranges::find(continuations, outcome, &Continuation::outcome);
-    if (outcome >= MessageOutcome::Unconfirmed && next != continuations.end())
+    if (next == continuations.end())
+        return;
+    if (outcome >= MessageOutcome::Unconfirmed || next->place.kind == Continuation::Kind::Document)
         json.insert(u"decidedBy"_s, placeToJson(next->place));
 }
 

@@ -247,12 +247,6 @@ std::vector<MessageTrace> Administration::traces() const
     return m_parts.trace.traces();
 }
 
-bool Administration::hasSubscription(const DestinationName &topic) const
-{
-    return std::ranges::any_of(m_parts.catalog.subscriptions(),
-                               [&topic](const auto &entry) { return entry.second.covers(topic); });
-}
-
 void Administration::setLimits(const Limits &limits)
 {
     m_parts.options.limits = limits;

@@ -22,8 +22,6 @@ public:
     /// Leaves the state and the URL to the caller.
     Status status();
     std::vector<MessageTrace> traces() const;
-    /// Returns whether a subscription covers `topic`, whatever its selector.
-    bool hasSubscription(const DestinationName &topic) const;
     void setLimits(const Limits &limits);
 
     void saveDestination(const DestinationName &name, const DestinationSettings &settings,

@@ -28,6 +28,9 @@ struct BrokerOptions
     std::function<Timestamp()> clock = {}; ///< If null, the system's.
     std::function<void(Step)> afterStep = {}; ///< Lets tests stop the process at each step.
     LateFailureSink onFailure = {}; ///< Learns of dead and discarded messages. Optional.
+    /// Gets the ID of a message that no subscription of its topic takes, before that message is
+    /// confirmed. Optional.
+    std::function<void(const QString &)> onNoSubscriber = {};
 };
 
 /// Queues, topics and subscriptions with their messages, independent of the wire protocol. Nothing

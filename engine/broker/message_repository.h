@@ -74,6 +74,7 @@ public:
     Result<std::vector<RecentIdRow>> load();
 
     Timestamp now() const;
+    const BrokerOptions &options() const { return m_options; }
     const Limits &limits() const { return m_options.limits; }
     /// Returns the size of the messages that exist only in memory.
     qint64 memoryBytes() const { return m_cache.pinnedBytes(); }

@@ -204,6 +204,8 @@ Result<Sequence> ProducerManager::place(Change &change, const Submission &submis
     });
     if (!targets.empty()) {
         RETURN_IF_ERROR(m_repository.makeSpace(change, destination, submission.encoded.size()));
+    } else if (const auto &notify = m_repository.options().onNoSubscriber) {
+        notify(message.messageId.toString());
     }
     // The time to live takes precedence, because it does not depend on the producer's clock.
     const Timestamp expiry = message.header.timeToLive > 0 ? now + message.header.timeToLive

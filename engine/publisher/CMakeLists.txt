@@ -9,6 +9,7 @@ millrace_add_module(millrace_publisher
     SOURCES
         broker_link.cpp
         catalog.cpp
+        discard_watch.cpp
         dispatcher.cpp
         document_store.cpp
         document_validator.cpp

@@ -37,6 +37,12 @@ QString failureText(const amqp::SendOutcome &outcome)
     return outcome.error.isEmpty() ? u"The broker did not accept the document"_s : outcome.error;
 }
 
+AuditRecord discardRecord(const Document &document)
+{
+    return {AuditStatus::NoSubscriber, document,
+            u"The broker has discarded the document, because no subscriber wants it"_s};
+}
+
 } // namespace
 
 void Dispatcher::resume()
@@ -132,6 +138,12 @@ Result<Receipt> Dispatcher::publish(Document document, const Cancellation &cance
     }
     if (direct->route == Route::Broker)
         return Receipt{document.id, document.number, Receipt::Route::Broker};
+    if (direct->route == Route::NoSubscriber) {
+        lock.unlock();
+        StoreChanges discarded{.audited = {discardRecord(document)}};
+        RETURN_IF_ERROR(m_store.commit(discarded)); // Otherwise it would count as delivered.
+        return Receipt{document.id, document.number, Receipt::Route::Broker, true};
+    }
 
     StoreChanges changes;
     if (direct->failure)
@@ -326,6 +338,24 @@ bool Dispatcher::connect(const Connection &connection, const std::stop_token &st
     return client.ok();
 }
 
+// Adds the IDs of the documents that have found no subscriber to `discarded`.
+std::vector<amqp::SendOutcome> Dispatcher::send(std::span<const Document> documents,
+                                                QSet<QString> &discarded,
+                                                const std::stop_token &stop)
+{
+    if (!m_options.discards)
+        return m_link->send(documents, stop);
+
+    for (const Document &document : documents)
+        m_options.discards->begin(document.id);
+    std::vector<amqp::SendOutcome> outcomes = m_link->send(documents, stop);
+    for (const Document &document : documents) {
+        if (m_options.discards->end(document.id))
+            discarded += document.id;
+    }
+    return outcomes;
+}
+
 void Dispatcher::sendDirectly(size_t batchSize, const std::stop_token &stop)
 {
     Lock lock(m_mutex);
@@ -337,8 +367,9 @@ void Dispatcher::sendDirectly(size_t batchSize, const std::stop_token &stop)
     }
     lock.unlock();
     std::vector<amqp::SendOutcome> outcomes;
+    QSet<QString> discarded;
     while (outcomes.size() < documents.size() && std::ranges::all_of(outcomes, isAccepted)) {
-        std::ranges::copy(m_link->send(std::span(documents).subspan(outcomes.size()), stop),
+        std::ranges::copy(send(std::span(documents).subspan(outcomes.size()), discarded, stop),
                           std::back_inserter(outcomes));
     }
     outcomes.resize(batch.size());
@@ -350,7 +381,8 @@ void Dispatcher::sendDirectly(size_t batchSize, const std::stop_token &stop)
     lock.lock();
     for (size_t i = 0; i < batch.size(); ++i) {
         if (isAccepted(outcomes[i])) {
-            batch[i]->route = Route::Broker;
+            batch[i]->route = discarded.contains(documents[i].id) ? Route::NoSubscriber
+                                                                  : Route::Broker;
             ++m_sent;
             continue;
         }
@@ -404,13 +436,17 @@ void Dispatcher::drainBatch(const Connection &connection, const std::stop_token 
     const auto count = std::min<qsizetype>(isSuspect ? 1 : connection.batchSize,
                                            std::ssize(m_page));
     const std::vector<Document> batch(m_page.begin(), m_page.begin() + count);
-    const std::vector<amqp::SendOutcome> outcomes = m_link->send(batch, stop);
+    QSet<QString> discarded;
+    const std::vector<amqp::SendOutcome> outcomes = send(batch, discarded, stop);
     const auto failure = std::ranges::find_if_not(outcomes, isAccepted);
 
     StoreChanges changes;
     for (size_t i = 0; i < outcomes.size(); ++i) {
-        if (isAccepted(outcomes[i]))
-            changes.removed.push_back(batch[i].number);
+        if (!isAccepted(outcomes[i]))
+            continue;
+        changes.removed.push_back(batch[i].number);
+        if (discarded.contains(batch[i].id))
+            changes.audited.push_back(discardRecord(batch[i]));
     }
     if (!changes.removed.empty()) {
         m_failures = 0;
@@ -490,7 +526,7 @@ void Dispatcher::commitUntilStopped(StoreChanges changes, const std::stop_token 
         m_page.erase(document);
         m_interrupted.erase(number);
     }
-    if (changes.audited.empty())
+    if (std::ranges::count(changes.audited, AuditStatus::Failed, &AuditRecord::status) == 0)
         m_sent += std::ssize(changes.removed);
 }
 

@@ -4,6 +4,9 @@
 #include "engine/base/stoppable_sleep.h"
 #include "engine/net/cancellation.h"
 #include "engine/publisher/broker_link.h"
+#include "engine/publisher/discard_watch.h"
+
+#include <QSet>
 
 #include <QDateTime>
 
@@ -31,6 +34,7 @@ struct PublisherOptions
     AuditRetention retention = {};
     LateFailureSink onFailure = {}; ///< Learns of parked documents. Optional.
     std::function<void()> onTypeSaved = {}; ///< Called without a lock. Optional.
+    DiscardWatch *discards = nullptr; ///< Optional. Must outlive the publisher.
 };
 
 /// Sends the documents of one connection to its broker in the order of publication, through the
@@ -69,7 +73,7 @@ public:
 
 private:
     using Lock = std::unique_lock<std::mutex>;
-    enum class Route { Undecided, Broker, Store, Discard };
+    enum class Route { Undecided, Broker, NoSubscriber, Store, Discard };
     // A document whose publisher is waiting for the thread.
     struct Direct
     {
@@ -96,6 +100,8 @@ private:
     void run(const std::stop_token &stop);
     void runSession(const Connection &connection, const std::stop_token &stop);
     bool connect(const Connection &connection, const std::stop_token &stop);
+    std::vector<amqp::SendOutcome> send(std::span<const Document> documents,
+                                        QSet<QString> &discarded, const std::stop_token &stop);
     void sendDirectly(size_t batchSize, const std::stop_token &stop);
     bool fillPage(size_t batchSize, const std::stop_token &stop);
     void drainBatch(const Connection &connection, const std::stop_token &stop);

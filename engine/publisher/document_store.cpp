@@ -11,8 +11,9 @@ namespace millrace::publisher {
 namespace {
 
 // In the order of AuditStatus.
-const QStringList storedStatuses{u"VALIDATION_ERROR"_s,      u"DISCARDED_VOLATILE"_s, u"FAILED"_s,
-                                 u"STATUS_TOO_MANY_TRIES"_s, u"RESUBMITTED"_s,        u"DELETED"_s};
+const QStringList storedStatuses{u"VALIDATION_ERROR"_s,       u"DISCARDED_VOLATILE"_s, u"FAILED"_s,
+                                 u"STATUS_TOO_MANY_TRIES"_s,  u"RESUBMITTED"_s,        u"DELETED"_s,
+                                 u"DISCARDED_NO_SUBSCRIBER"_s};
 constexpr qint64 maxReadBytes = 8 << 20;
 constexpr qint64 entriesBetweenPrunes = 1000;
 constexpr Timestamp timeBetweenPrunes = 3'600'000;
@@ -50,6 +51,10 @@ void updateSendersOutcome(StatementList &write, const AuditRecord &record)
     case AuditStatus::Resubmitted: return handover.setOutcome(MessageOutcome::Waiting);
     case AuditStatus::DiscardedVolatile: return handover.abandon(MessageOutcome::Failed);
     case AuditStatus::Deleted: return handover.abandon(MessageOutcome::Resolved);
+    case AuditStatus::NoSubscriber:
+        if (const std::optional<MessageOrigin> &origin = record.document.origin)
+            handover.begin(origin->channelId, origin->messageId, origin->metaDataId);
+        return handover.abandon(MessageOutcome::Filtered);
     case AuditStatus::ValidationError:
     case AuditStatus::Failed: break;
     }
@@ -192,6 +197,23 @@ Result<std::map<QString, DocumentStore::Backlog>> DocumentStore::backlogs()
     if (!visited)
         return visited.error();
     return found;
+}
+
+Result<std::vector<DiscardedDocuments>> DocumentStore::discardedSince(SqlConnection &connection,
+                                                                      Timestamp time)
+{
+    ASSIGN_OR_RETURN(
+        QSqlQuery rows,
+        connection.query(
+            u"SELECT document_type, count(*), min(time), max(time) FROM publish_audit"
+            " WHERE status = ? AND time >= ? GROUP BY document_type ORDER BY document_type"_s,
+            {storedStatuses[int(AuditStatus::NoSubscriber)], time}));
+    std::vector<DiscardedDocuments> types;
+    while (rows.next()) {
+        types.push_back({rows.value(0).toString(), rows.value(1).toLongLong(),
+                         rows.value(2).toLongLong(), rows.value(3).toLongLong()});
+    }
+    return types;
 }
 
 Result<std::vector<UndeliveredItem>> DocumentStore::undelivered(SqlConnection &connection)

@@ -96,6 +96,10 @@ public:
     Result<std::map<QString, Backlog>> backlogs();
     /// Counts the stored and the parked documents of each connection. Does not pause the writers.
     static Result<std::vector<UndeliveredItem>> undelivered(SqlConnection &connection);
+    /// Counts the documents of each type that have found no subscriber since `time`. Does not pause
+    /// the writers.
+    static Result<std::vector<DiscardedDocuments>> discardedSince(SqlConnection &connection,
+                                                                  Timestamp time);
     /// Lists documents with numbers above `after`, without their messages.
     Result<std::vector<Document>> list(const QString &connection, qint64 after, int limit);
     /// Returns up to `limit` documents with numbers in (`after`, `last`] with their messages. It

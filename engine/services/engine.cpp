@@ -272,6 +272,7 @@ struct Engine::Components
         publisher::PublisherOptions result = workspacePublisherOptions(
             certificates, [this] { return embeddedBroker.connectLocally(); }, lateFailures.sink(),
             gate);
+        result.discards = &discardedDocuments;
         result.onTypeSaved = [this] { embeddedBroker.createRequiredTopics(); };
         // Waits, because a failure would be reported as an outage of the broker.
         result.connect =
@@ -290,12 +291,8 @@ struct Engine::Components
     DocumentChecks documentChecks()
     {
         return {[this](const publisher::PublishRequest &request) {
-                    return documents.validate(request);
-                },
-                [this](const QString &type) {
-                    return !documents.isExternal(type)
-                        && embeddedBroker.lacksSubscriber(authoring::topicOfDocuments(type));
-                }};
+            return documents.validate(request);
+        }};
     }
 
     Result<QStringList> findDamaged()
@@ -450,8 +447,14 @@ struct Engine::Components
     const EndpointGate gate{endpoints};
     CertificateStore certificates{store->configuration(), events};
     LateFailureReporter lateFailures{events};
-    EmbeddedBroker embeddedBroker{*store, certificates, hold, lateFailures.sink(),
-                                  [this] { return localTopics(); }};
+    publisher::DiscardWatch discardedDocuments;
+    EmbeddedBroker embeddedBroker{
+        *store,
+        certificates,
+        hold,
+        lateFailures.sink(),
+        [this](const QString &id) { discardedDocuments.noteDiscarded(id); },
+        [this] { return localTopics(); }};
     publisher::Publisher documents{*store, publisherOptions()};
     // Refers to a later member, and is stopped before that is destroyed.
     WorkspaceAs4 as4Handler{*store,

@@ -344,6 +344,13 @@ Result<void> BatchApplier::run(WriteBatch::ReopenMessage &operation)
             + isReplaced(u"metadata_id"_s),
         {m_tables->channelId, operation.messageId, int(Continuation::Kind::Removed)}));
 
+    RETURN_IF_ERROR(m_connection.query(
+        u"DELETE FROM path_entry WHERE channel_id = ? AND message_id = ? AND kind = ?"
+        " AND outcome = ?"_s
+            + isReplaced(u"metadata_id"_s),
+        {m_tables->channelId, operation.messageId, int(Continuation::Kind::Document),
+         storedOutcome(MessageOutcome::Filtered)}));
+
     ASSIGN_OR_RETURN(
         const int reset,
         m_connection.change(

@@ -267,7 +267,11 @@ void PathFeed::findAudited(const Handover &handover, const publisher::AuditQuery
                      return add(handover, brokerStep(handover, {}, entries.error().message));
                  const auto entry = std::ranges::find(*entries, handover.documentId,
                                                       &publisher::AuditEntry::documentId);
-                 if (entry != entries->end()) {
+                 if (entry != entries->end() && query.status == NoSubscriber) {
+                     add(handover,
+                         brokerStep(handover, MessageStatus::Filtered,
+                                    PathFeedTr::tr("No subscriber"), AdminTabId::AuditLog));
+                 } else if (entry != entries->end()) {
                      // A resubmitted document has a new number, by which it cannot be found.
                      const bool hasFailed = query.status == Deleted || entry->canResubmit;
                      const QString state = query.status == Deleted ? PathFeedTr::tr("Deleted")
@@ -280,6 +284,8 @@ void PathFeed::findAudited(const Handover &handover, const publisher::AuditQuery
                  } else if (std::ssize(*entries) == query.limit && !m_reading.isRequested()) {
                      findAudited(handover, {.status = query.status, .before = entries->back().id});
                  } else if (query.status == Deleted) {
+                     findAudited(handover, {.status = NoSubscriber});
+                 } else if (query.status == NoSubscriber) {
                      findAudited(handover, {.status = TooManyTries});
                  } else {
                      add(handover, acceptedStep(handover));

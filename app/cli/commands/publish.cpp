@@ -24,8 +24,9 @@ QStringList storageTypeNames()
 
 QStringList auditStatusNames()
 {
-    return {u"VALIDATION_ERROR"_s,      u"DISCARDED_VOLATILE"_s, u"FAILED"_s,
-            u"STATUS_TOO_MANY_TRIES"_s, u"RESUBMITTED"_s,        u"DELETED"_s};
+    return {u"VALIDATION_ERROR"_s,       u"DISCARDED_VOLATILE"_s, u"FAILED"_s,
+            u"STATUS_TOO_MANY_TRIES"_s,  u"RESUBMITTED"_s,        u"DELETED"_s,
+            u"DISCARDED_NO_SUBSCRIBER"_s};
 }
 
 QJsonValue publisherJson(const QByteArray &content)
@@ -43,7 +44,8 @@ QJsonValue publisherJson(const publisher::Receipt &receipt)
     const bool isStored = receipt.route == publisher::Receipt::Route::OutboundStore;
     return QJsonObject{{u"id"_s, receipt.id},
                        {u"number"_s, receipt.number},
-                       {u"route"_s, isStored ? u"outbound-store"_s : u"broker"_s}};
+                       {u"route"_s, isStored ? u"outbound-store"_s : u"broker"_s},
+                       {u"discarded"_s, receipt.isDiscarded}};
 }
 
 QJsonValue publisherJson(const publisher::DocumentType &type)
@@ -250,6 +252,9 @@ Result<ExitCode> publish(const CommandLine &line, EngineAccess &engine)
         QJsonObject printed = publisherJson(*receipt).toObject();
         printed.insert(u"file"_s, file);
         printRecord(line, printed);
+        if (receipt->isDiscarded)
+            printError(u"%1: the broker has discarded it for lack of a subscriber"_s.arg(file),
+                       LogLevel::Warning);
     }
     return ExitCode::Done;
 }

@@ -133,11 +133,9 @@ Response DocumentPublisher::send(const OutgoingMessage &message, std::stop_token
     response.statusMessage = receipt->route == publisher::Receipt::Route::Broker
         ? u"The broker accepted document %1"_s.arg(receipt->id)
         : u"Document %1 is in the outbound store"_s.arg(receipt->id);
-    const bool isBroadcast = receipt->route == publisher::Receipt::Route::Broker
-        && request.recipient.isEmpty();
-    if (isBroadcast && m_checks.lacksSubscriber && m_checks.lacksSubscriber(request.documentType))
+    if (receipt->isDiscarded)
         response.statusMessage +=
-            u", but the type %1 has no subscriber now. A document without one is discarded."_s.arg(
+            u", and discarded it, because the type %1 has no subscriber for it."_s.arg(
                 request.documentType);
     return response;
 }

@@ -16,8 +16,6 @@ struct DocumentChecks
 {
     /// Checks the document as publishing does.
     std::function<Result<void>(const publisher::PublishRequest &)> validate = {};
-    /// Returns true only if the topic of the document type is known to have no subscriber.
-    std::function<bool(const QString &)> lacksSubscriber = {};
 };
 
 /// The Document Publisher destination; see docs/reference/publisher.md. A message is SENT once the

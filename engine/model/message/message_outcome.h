@@ -109,6 +109,11 @@ struct Continuation
     Place place = {};
 
     bool isStoredMessage() const { return kind == Kind::Routed || kind == Kind::Repair; }
+    /// Returns whether it is a document that the broker has discarded for lack of a subscriber.
+    bool isDiscardedDocument() const
+    {
+        return kind == Kind::Document && outcome == MessageOutcome::Filtered;
+    }
     bool operator==(const Continuation &) const = default;
 };
 
@@ -148,6 +153,11 @@ MessageOutcome connectorOutcome(const Connector &connector,
         return connector.status == MessageStatus::Sent ? Simulated : Filtered;
     if (connector.doubt != UnconfirmedReason::None)
         return Unconfirmed;
+    const auto isOwnDiscarded = [&connector](const Continuation &next) {
+        return next.isDiscardedDocument() && next.connector == connector.metaDataId;
+    };
+    if (std::ranges::any_of(continuations, isOwnDiscarded))
+        return Filtered;
     // A channel is not a final receiver.
     return connector.status == MessageStatus::Sent && connector.sendResult != SendResult::Routed
         ? Delivered

@@ -73,6 +73,7 @@ struct Receipt
     QString id; ///< A UUID, which is the message ID in every attempt.
     qint64 number = 0; ///< The position in the order of publication.
     Route route = Route::Broker;
+    bool isDiscarded = false; ///< The embedded broker has accepted it, but found no subscriber.
 };
 
 /// Where a connection sends new documents.
@@ -114,6 +115,7 @@ enum class AuditStatus {
     TooManyTries, ///< Shown as STATUS_TOO_MANY_TRIES. The document has left the store.
     Resubmitted,
     Deleted,
+    NoSubscriber, ///< Shown as DISCARDED_NO_SUBSCRIBER. Only the embedded broker reports it.
 };
 
 struct AuditEntry

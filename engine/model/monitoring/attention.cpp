@@ -8,10 +8,10 @@ namespace millrace {
 
 QString attentionKindName(AttentionItem::Kind kind)
 {
-    static constexpr std::array names{"storage",   "not_running",   "failing", "backlog",
-                                      "failures",  "postprocessor", "silence", "channel_problem",
-                                      "damaged",   "certificate",   "broker",  "stopped",
-                                      "paused_job"};
+    static constexpr std::array names{"storage",    "not_running",   "failing", "backlog",
+                                      "failures",   "postprocessor", "silence", "channel_problem",
+                                      "damaged",    "certificate",   "broker",  "stopped",
+                                      "paused_job", "discarded"};
     return QString::fromLatin1(names[size_t(kind)]);
 }
 

@@ -28,6 +28,7 @@ struct AttentionItem
         Broker, ///< The embedded broker cannot listen, so other programs cannot reach it.
         Stopped, ///< A user has stopped a destination.
         PausedJob, ///< A repair or resend is paused or was interrupted, and has more to send.
+        Discarded, ///< Documents of the last 24 hours have found no subscriber.
     };
 
     Kind kind = Kind::Storage;
@@ -47,7 +48,7 @@ struct AttentionItem
     bool isUnreachable = false; ///< The last failure was for lack of a connection or an answer.
     qint64 waiting = 0;
     qint64 failed = 0; ///< Unresolved failures.
-    qint64 affected = 0; ///< For Postprocessor, the number of messages. They are not Failed.
+    qint64 affected = 0; ///< For Postprocessor and Discarded. They are not Failed.
     int limitMinutes = 0; ///< For Silence.
     MessageId firstWaiting = 0; ///< For a failing destination queue, the message at its head.
     /// If `reason` is not known to apply to all the `failed` or `affected` messages: how many of

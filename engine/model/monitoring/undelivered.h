@@ -49,6 +49,15 @@ struct UndeliveredItem
     bool operator==(const UndeliveredItem &) const = default;
 };
 
+/// The recent documents of one type that the broker has discarded for lack of a subscriber.
+struct DiscardedDocuments
+{
+    QString documentType;
+    qint64 count = 0;
+    Timestamp first = 0;
+    Timestamp last = 0;
+};
+
 /// The stored messages of one channel that need attention.
 struct ChannelAttention
 {

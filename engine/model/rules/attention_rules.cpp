@@ -84,6 +84,7 @@ public:
         addPostprocessors();
         addCertificates();
         addPausedJobs();
+        addDiscardedDocuments();
         if (!m_seen.stored.brokerProblem.isEmpty())
             addRemembered({.kind = IncidentKind::Broker,
                            .name = u"Broker"_s,
@@ -450,6 +451,19 @@ private:
             item->jobId = job.id;
             item->remaining = job.remaining;
             m_items.push_back(*item);
+        }
+    }
+
+    void addDiscardedDocuments()
+    {
+        for (const DiscardedDocuments &documents : m_seen.stored.discarded) {
+            const AttentionItem item{.kind = IncidentKind::Discarded,
+                                     .name = documents.documentType,
+                                     .reason = u"Discarded for lack of a subscriber"_s,
+                                     .until = documents.last,
+                                     .affected = documents.count};
+            m_items.push_back(item);
+            m_items.back().since = remember(keyOf(item), documents.first);
         }
     }
 

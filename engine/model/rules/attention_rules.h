@@ -69,6 +69,7 @@ struct StoredProblems
     std::map<ChannelId, Timestamp> lastMessages = {}; ///< The newest stored one of each channel.
     QMap<QString, FailureSample> failedTransfers = {}; ///< By AS4 profile.
     QString brokerProblem = {}; ///< Why the embedded broker cannot listen.
+    std::vector<DiscardedDocuments> discarded = {}; ///< Those of the last 24 hours.
 };
 
 /// A repair or resend that waits for a user to resume or cancel it.

@@ -186,6 +186,8 @@ QString startSentence(AttentionItem::Kind kind, const AttentionItem &item)
     case Kind::PausedJob:
         return u"A job that reprocesses messages of %1 has been paused since %2"_s.arg(place,
                                                                                        since);
+    case Kind::Discarded:
+        return u"Documents of the type %1 have found no subscriber since %2"_s.arg(place, since);
     case Kind::Damaged: return u"These items are damaged, and are not used: %1"_s.arg(item.reason);
     case Kind::Certificate: break;
     }
@@ -207,6 +209,7 @@ QString endSentence(AttentionItem::Kind kind, const QString &place)
     case Kind::Broker: return u"The broker is listening, or is no longer meant to"_s;
     case Kind::Stopped: return u"%1 has been started, or is no longer in use"_s.arg(place);
     case Kind::PausedJob: return u"No job of %1 is paused any more"_s.arg(place);
+    case Kind::Discarded: return u"No document of the type %1 was discarded for a day"_s.arg(place);
     case Kind::Damaged: return u"No item is damaged any more"_s;
     case Kind::Certificate: break;
     }

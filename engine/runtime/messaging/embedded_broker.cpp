@@ -104,7 +104,8 @@ Result<void> EmbeddedBroker::load()
                                             .writers = m_store.writers(),
                                             .codec = m_store.codec(),
                                             .limits = saved.limits,
-                                            .onFailure = m_onFailure}));
+                                            .onFailure = m_onFailure,
+                                            .onNoSubscriber = m_onNoSubscriber}));
     m_server = std::move(started);
     postRequiredTopics();
     return {};
@@ -137,21 +138,6 @@ Result<broker::Server *> EmbeddedBroker::server()
     const std::lock_guard lock(m_mutex);
     RETURN_IF_ERROR(load());
     return m_server.get();
-}
-
-bool EmbeddedBroker::lacksSubscriber(const broker::DestinationName &topic) const
-{
-    const auto answer = std::make_shared<std::promise<bool>>();
-    std::future<bool> lacks = answer->get_future();
-    {
-        const std::lock_guard lock(m_mutex);
-        if (!m_server)
-            return false;
-        m_server->post([answer, topic](broker::Broker &target) {
-            answer->set_value(!target.administration().hasSubscription(topic));
-        });
-    }
-    return lacks.wait_for(std::chrono::seconds(1)) == std::future_status::ready && lacks.get();
 }
 
 bool EmbeddedBroker::isLoaded() const

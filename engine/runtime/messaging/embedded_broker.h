@@ -21,13 +21,16 @@ class EmbeddedBroker
 public:
     /// Returns the names of the topics that must exist. It is called with this object locked.
     using RequiredTopics = std::function<QStringList()>;
+    /// See BrokerOptions::onNoSubscriber. It is called on the broker's thread.
+    using NoSubscriberSink = std::function<void(const QString &)>;
 
     /// The references must outlive this object.
     EmbeddedBroker(SqlMessageStore &store, const CertificateStore &certificates,
                    const RestoreHold &hold, LateFailureSink onFailure,
-                   RequiredTopics requiredTopics)
+                   NoSubscriberSink onNoSubscriber, RequiredTopics requiredTopics)
         : m_store(store), m_certificates(certificates), m_hold(hold),
-          m_onFailure(std::move(onFailure)), m_requiredTopics(std::move(requiredTopics))
+          m_onFailure(std::move(onFailure)), m_onNoSubscriber(std::move(onNoSubscriber)),
+          m_requiredTopics(std::move(requiredTopics))
     {}
 
     /// Goes online if the broker was online when the engine last ran, and records its state from
@@ -44,8 +47,6 @@ public:
     bool isLoaded() const;
     /// Creates the required topics that are missing, now or else when the broker is loaded.
     void createRequiredTopics();
-    /// Returns true if the broker is loaded, and answers promptly that `topic` has no subscription.
-    bool lacksSubscriber(const broker::DestinationName &topic) const;
     /// Adds the state, the URL and any problem with the port.
     void describe(broker::Status &status) const;
 
@@ -67,6 +68,7 @@ private:
     const CertificateStore &m_certificates;
     const RestoreHold &m_hold;
     const LateFailureSink m_onFailure;
+    const NoSubscriberSink m_onNoSubscriber;
     const RequiredTopics m_requiredTopics;
     mutable std::mutex m_mutex; ///< Guards the members below.
     broker::State m_state = broker::State::Stopped;

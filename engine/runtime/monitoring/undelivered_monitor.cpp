@@ -81,6 +81,8 @@ public:
         else if (const Result<void> read = updateQueueHeads(work.items); !read)
             work.problem = read.error().message;
         work.channels = m_attention;
+        if (const Result<void> read = connected ? updateDiscarded() : connected; !read)
+            work.problem = read.error().message;
 
         broker::Status listener;
         m_broker.describe(listener);
@@ -117,6 +119,15 @@ private:
         ASSIGN_OR_RETURN(m_attention, countAttention(*m_connection, m_warnings));
         ASSIGN_OR_RETURN(m_problems, readProblems());
         m_countedVersion = m_warnings.takeHasReused() ? std::nullopt : version;
+        return {};
+    }
+
+    Result<void> updateDiscarded()
+    {
+        constexpr Timestamp day = 24 * 3'600'000;
+        ASSIGN_OR_RETURN(m_problems.discarded,
+                         publisher::DocumentStore::discardedSince(
+                             *m_connection, QDateTime::currentMSecsSinceEpoch() - day));
         return {};
     }
 

@@ -189,7 +189,7 @@ ENUM(as4::TransferState, Submitted, Splitting, Sending, WaitingForPull, WaitingF
 ENUM(UndeliveredStore, SourceQueue, DestinationQueue, Broker, DeadMessageQueue, OutboundStore, As4,
      Unfinished);
 ENUM(AttentionItem::Kind, Storage, NotRunning, Failing, Backlog, Failures, Postprocessor, Silence,
-     ChannelProblem, Damaged, Certificate, Broker, Stopped, PausedJob);
+     ChannelProblem, Damaged, Certificate, Broker, Stopped, PausedJob, Discarded);
 ENUM(FieldChange::Kind, New, Missing, MoreFrequent, LessFrequent);
 ENUM(FieldChange::Part, MessageType, Segment, Field, Value);
 ENUM(broker::DestinationKind, Queue, Topic);
@@ -268,7 +268,7 @@ ENUM(PreviewRequest::Detail, Results, Values);
 ENUM(ProblemPart, Summary, Storage, DataTypes, Attachments, Dependencies, Properties, Filter,
      Transformer, ResponseTransformer, Scripts, CodeTemplate, GlobalScripts, LinkedFolder);
 ENUM(publisher::AuditStatus, ValidationError, DiscardedVolatile, Failed, TooManyTries, Resubmitted,
-     Deleted);
+     Deleted, NoSubscriber);
 ENUM(publisher::DispatcherState, Idle, Direct, Offline, Draining);
 ENUM(publisher::Format, Text, Xml, Json);
 ENUM(publisher::Receipt::Route, Broker, OutboundStore);
@@ -654,7 +654,7 @@ STRUCT(broker::BrowseRequest, subscription, after, limit, selector);
 STRUCT(broker::TraceEvent, step, microseconds, consumer);
 STRUCT(broker::MessageTrace, sequence, destination, producer, arrival, isPersistent, events,
        deathReason);
-STRUCT(publisher::Receipt, id, number, route);
+STRUCT(publisher::Receipt, id, number, route, isDiscarded);
 STRUCT(publisher::PublishRequest, documentType, content, recipient, publisher, origin);
 STRUCT(publisher::DocumentType, name, format, schema, storage, timeToLive, connection, version);
 STRUCT(publisher::Connection, name, url, user, password, trustedCertificate, storeCapacity,

@@ -28,7 +28,7 @@ public:
     /// Records that it was passed on.
     void finish();
     /// Records that it is gone without having been passed on: Resolved if a user has deleted it,
-    /// and Failed otherwise. Its ID can then be used again.
+    /// Filtered if it has found no subscriber, and Failed otherwise. Its ID can then be used again.
     void abandon(MessageOutcome outcome);
 
     /// Returns a query for the references of those of `kind` whose failure is resolved.

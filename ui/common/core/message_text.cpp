@@ -248,7 +248,9 @@ QString continuationText(const Continuation &continuation)
         break;
     case Continuation::Kind::Document:
         state = isWaiting ? MessageTextTr::tr("The document is in the outbound store")
-                          : MessageTextTr::tr("The document has not reached the broker");
+            : continuation.outcome == Filtered
+            ? MessageTextTr::tr("The broker has discarded the document for lack of a subscriber")
+            : MessageTextTr::tr("The document has not reached the broker");
         break;
     case Continuation::Kind::Removed:
         state = continuation.outcome == Failed ? MessageTextTr::tr("Failed, and was then pruned")

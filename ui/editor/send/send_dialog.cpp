@@ -560,10 +560,12 @@ void SendDialog::showOutcome(const ChannelId &id, const SendOutcome &outcome, co
     const QString error = stored ? explanationOf(*stored) : QString();
     const bool failed = result == Failed || outcome.status == MessageStatus::Error
         || (stored && !firstFailure(*stored).isEmpty());
-    const MessageBar::Kind kind = failed ? MessageBar::Kind::Error
-        : result == Waiting              ? MessageBar::Kind::Warning
-        : result == Delivered            ? MessageBar::Kind::Good
-                                         : MessageBar::Kind::Info;
+    const bool isDiscarded = stored
+        && std::ranges::any_of(stored->continuations, &Continuation::isDiscardedDocument);
+    const MessageBar::Kind kind = failed   ? MessageBar::Kind::Error
+        : result == Waiting || isDiscarded ? MessageBar::Kind::Warning
+        : result == Delivered              ? MessageBar::Kind::Good
+                                           : MessageBar::Kind::Info;
     const QString lead = tr("Message %1: %2.")
                              .arg(QString::number(messageId),
                                   stored ? outcomeLabel(*stored)

@@ -19,15 +19,17 @@ namespace {
 // Both are in the order of publisher::AuditStatus. The commands and the documents use the codes.
 QStringList auditStatusCodes()
 {
-    return {u"VALIDATION_ERROR"_s,      u"DISCARDED_VOLATILE"_s, u"FAILED"_s,
-            u"STATUS_TOO_MANY_TRIES"_s, u"RESUBMITTED"_s,        u"DELETED"_s};
+    return {u"VALIDATION_ERROR"_s,       u"DISCARDED_VOLATILE"_s, u"FAILED"_s,
+            u"STATUS_TOO_MANY_TRIES"_s,  u"RESUBMITTED"_s,        u"DELETED"_s,
+            u"DISCARDED_NO_SUBSCRIBER"_s};
 }
 
 QStringList auditStatusLabels()
 {
     return {AuditTab::tr("Validation error"), AuditTab::tr("Discarded, volatile"),
             AuditTab::tr("Failed"),           AuditTab::tr("Too many tries"),
-            AuditTab::tr("Resubmitted"),      AuditTab::tr("Deleted")};
+            AuditTab::tr("Resubmitted"),      AuditTab::tr("Deleted"),
+            AuditTab::tr("No subscriber")};
 }
 
 } // namespace

@@ -41,27 +41,6 @@ auto thenSelect(const BrokerContext &context, const BrokerDialogs::OnSaved &onSa
     };
 }
 
-// Its own trace is the newest of the topic, unless another document has followed at once.
-void warnIfDiscarded(const BrokerContext &context, const QString &type, qint64 number)
-{
-    whenReady(&context.bar, context.broker.traces(),
-              [&bar = context.bar, type,
-               number](const Result<std::vector<broker::MessageTrace>> &traces) {
-                  const broker::DestinationName topic = authoring::topicOfDocuments(type);
-                  const auto trace = traces
-                      ? findItemBy(*traces, &broker::MessageTrace::destination, topic)
-                      : std::nullopt;
-                  if (trace && trace->deathReason == broker::noSubscriber) {
-                      bar.show(
-                          MessageBar::Kind::Warning,
-                          BrokerDialogs::tr("The broker has discarded document %1.").arg(number),
-                          BrokerDialogs::tr(
-                              "The topic %1 has no subscriber, or none whose selector matches.")
-                              .arg(topic.name));
-                  }
-              });
-}
-
 void warnIfUnread(const BrokerContext &context, const broker::DestinationName &queue, qint64 number)
 {
     whenReady(&context.bar, context.broker.status(),
@@ -365,13 +344,9 @@ void BrokerDialogs::publishAs(const BrokerContext &context,
                                            .connection;
             showReceipt(context, *receipt, connection);
             if (receipt->route == publisher::Receipt::Route::Broker
-                && connection == publisher::localConnection) {
-                if (request.recipient.isEmpty())
-                    warnIfDiscarded(context, request.documentType, receipt->number);
-                else
-                    warnIfUnread(context, authoring::queueOfRecipient(request.recipient),
-                                 receipt->number);
-            }
+                && connection == publisher::localConnection && !request.recipient.isEmpty())
+                warnIfUnread(context, authoring::queueOfRecipient(request.recipient),
+                             receipt->number);
             context.feed.pollAfterChange();
         });
 }
@@ -379,6 +354,11 @@ void BrokerDialogs::publishAs(const BrokerContext &context,
 void BrokerDialogs::showReceipt(const BrokerContext &context, const publisher::Receipt &receipt,
                                 const QString &connection)
 {
+    if (receipt.isDiscarded) {
+        return context.bar.show(MessageBar::Kind::Warning,
+                                tr("The broker has discarded document %1.").arg(receipt.number),
+                                tr("Its type has no subscriber, or none whose selector matches."));
+    }
     if (receipt.route == publisher::Receipt::Route::Broker)
         return context.bar.show(MessageBar::Kind::Good,
                                 tr("The broker has accepted document %1.").arg(receipt.number));

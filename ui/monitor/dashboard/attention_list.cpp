@@ -46,6 +46,8 @@ QString whatText(const AttentionItem &item)
         return AttentionList::tr("Damaged and not used");
     if (item.kind == ItemKind::Certificate)
         return AttentionList::tr("Certificate") + u" › "_s + item.name;
+    if (item.kind == ItemKind::Discarded)
+        return AttentionList::tr("Documents") + u" › "_s + item.name;
     if (item.channelId.isEmpty())
         return UndeliveredFeed::label(*item.store) + u" › "_s + item.name;
     if (item.kind == ItemKind::Postprocessor)
@@ -82,7 +84,7 @@ QString whenText(const AttentionItem &item)
     if (item.recovered > 0 && item.otherCauses == 0) // Otherwise, the outage may have begun later.
         return AttentionList::tr("%1 to %2")
             .arg(incidentTime(item.since), incidentTime(item.recovered));
-    if (item.kind == ItemKind::Failures && item.until > 0)
+    if ((item.kind == ItemKind::Failures || item.kind == ItemKind::Discarded) && item.until > 0)
         return AttentionList::tr("last at %1").arg(incidentTime(item.until));
     return AttentionList::tr("since %1").arg(incidentTime(item.since));
 }
@@ -109,6 +111,8 @@ QString limitText(int minutes)
 // Returns the page that lists the messages which `item` counts.
 NavigationTarget messagesOf(const AttentionItem &item)
 {
+    if (item.kind == ItemKind::Discarded)
+        return {PageId::Broker, {}, TabPlace{AdminTabId::AuditLog}};
     if (item.channelId.isEmpty())
         return UndeliveredFeed::target({*item.store, item.name, item.waiting, item.failed});
     QString filter = item.affected > 0 ? u"has:error "_s + timeTerm(u"after"_s, item.since)
@@ -297,6 +301,7 @@ QString AttentionList::whyText(const AttentionItem &item) const
             .arg(QDateTime::fromMSecsSinceEpoch(item.until).date().toString(Qt::ISODate));
     case ItemKind::Stopped: return tr("The destination is stopped until you start it");
     case ItemKind::PausedJob: return tr("Reprocessing is paused: %1").arg(reason);
+    case ItemKind::Discarded: return tr("Discarded for lack of a subscriber");
     case ItemKind::Storage:
     case ItemKind::Damaged:
     case ItemKind::Broker:
@@ -375,6 +380,8 @@ AttentionList::Remedy AttentionList::remedyFor(const AttentionItem &item)
         return open(tr("Show events"), {PageId::Events});
     if (item.kind == ItemKind::Certificate)
         return open(tr("Show certificates"), {PageId::Certificates});
+    if (item.kind == ItemKind::Discarded)
+        return open(tr("Show the audit log"), messagesOf(item));
     if (item.kind == ItemKind::Broker || needsBroker(item))
         return open(tr("Show the broker"), {PageId::Broker});
     if (item.kind == ItemKind::PausedJob) {
