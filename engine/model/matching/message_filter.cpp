@@ -741,10 +741,25 @@ QString comparisonProblem(const QString &typed)
         return MessageFilterTr::tr(
             "After a stage and a connector, name a field, as in sent[Lab]:PID-8=F. To search that "
             "connector for text, use connector:");
-    if (typed.startsWith(u'=') || typed.startsWith("!="_L1))
-        return MessageFilterTr::tr(
-            "Write a comparison without spaces, as in name=a; use quotes to search for this text");
     return {};
+}
+
+// As words, "id < 10" would match nearly every message, and a command may delete what it matches.
+// An operator that is attached to a value, as in "glucose <5", is text unless it follows a subject.
+QString spacedOperatorProblem(const QString &before, const QString &typed,
+                              const ChannelConfig &channel, const QDateTime &now)
+{
+    static const QRegularExpression loneOperator(uR"(^(?:!?=|(?:[<>]=?|<>|!?~|:)$))"_s);
+    static const QRegularExpression leadingOperator(uR"(^(?:[<>:]|!?~))"_s);
+    const auto completesCondition = [&] {
+        const std::vector<FilterTerm> joined = splitFilter(before + typed);
+        return joined.size() == 1 && !joined.front().key.isEmpty()
+            && parseMessageFilter(before + typed, channel, now).isValid();
+    };
+    if (!typed.contains(loneOperator) && !(typed.contains(leadingOperator) && completesCondition()))
+        return {};
+    return MessageFilterTr::tr(
+        "Write a comparison without spaces, as in name=a; use quotes to search for this text");
 }
 
 // The label of a rule that no search can run would otherwise be searched as text, and find nothing.
@@ -809,6 +824,12 @@ MessageFilter parseMessageFilter(const QString &line, const ChannelConfig &chann
             problem = unquotedPatientProblem(terms, at);
         if (problem.isEmpty())
             problem = comparisonProblem(line.mid(term.start, term.length));
+        if (problem.isEmpty()) {
+            const bool followsWord = at > 0 && terms[at - 1].key.isEmpty();
+            problem = spacedOperatorProblem(
+                followsWord ? line.mid(terms[at - 1].start, terms[at - 1].length) : QString(),
+                line.mid(term.start, term.length), channel, now);
+        }
         if (problem.isEmpty() && comparesRootlessPath(line.mid(term.start, term.length))) {
             problem = MessageFilterTr::tr(
                 "Write a field as $.name[0].family, /Patient/name[1]/family, "

@@ -325,7 +325,9 @@ void tst_MessageFilter::reportsErrors_data()
     row("PID-8=F,", "Commas list values");
     row("icd10=E11", "Unknown keyword");
     row("PID-5~(", "not a valid regular expression");
-    row("mrn = 1", "without spaces");
+    for (const char *spaced : {"mrn = 1", "id < 10", "id <10", "id >= 10", "id <> 10", "id : 10",
+                               "PID-5 ~ Lee", "PID-5 !~Lee", "OBX-5 >6"})
+        row(spaced, "without spaces");
     row("mrn>", "needs a value to compare with");
     row("status:E or status:Q", "“or” is not supported: list statuses with commas");
     row("smith OR status:Q", "“or” is not supported");
