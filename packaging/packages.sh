@@ -28,11 +28,12 @@ map_packages=(graphviz)
 # For the short test run. None of these is a service.
 test_packages=(python3 openssl git libh2-java libjackson2-databind-java libpdfbox2-java libhttpmime-java
     "${pdf_packages[@]}" "${map_packages[@]}")
-# For the other tests: servers and clients to test against, and the formatters. The tests start their
-# own servers, and do not use Debian's default PostgreSQL cluster.
+# For the other tests: servers and clients to test against, the formatters and the linters. The tests
+# start their own servers, and do not use Debian's default PostgreSQL cluster.
 full_suite_packages=(dcmtk iproute2 mount strace python3-aiosmtpd python3-hl7 python3-pil postgresql odbc-postgresql curl python3-zeep
     python3-asyncssh openssh-client putty-tools tinyproxy-bin python3-pyftpdlib python3-openssl apache2-bin python3-qpid-proton
-    python3-authlib python3-flask poppler-utils unrtf clang-format-19 black flake8 isort)
+    python3-authlib python3-flask poppler-utils unrtf clang-format-19 black flake8 isort
+    clang-tidy-19 eslint mypy shellcheck)
 # What the archive contains besides the libraries that the programs link, and the tools that make it.
 archive_packages=("${ui_packages[@]}" fonts-dejavu-core g++ libqt6sql6-psql libqt6sql6-sqlite librhino-java
     libsecret-1-0 libsmbclient-dev patchelf qt6-qpa-plugins tzdata xz-utils)

@@ -19,7 +19,11 @@ jobs:
     container: debian:${{ matrix.debian }}
     timeout-minutes: 90
     steps:
+      # packaging/lint.py asks git which files are new.
+      - run: apt-get update && apt-get install --yes git && git config --global safe.directory '*'
       - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0
       - uses: actions/cache@v4
         with:
           path: ~/.cache/ccache

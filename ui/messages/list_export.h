@@ -5,6 +5,8 @@
 #include "engine/base/durable_file.h"
 #include "engine/model/matching/list_columns.h"
 
+#include <QHash>
+
 namespace millrace::ui {
 
 class MessageBar;

@@ -1,0 +1,152 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Lints the files that were added after version 1.6.0, and fails on any finding.
+
+C++ goes to clang-tidy, JavaScript to eslint, shell scripts to shellcheck, and Python to flake8 and,
+outside tests/, to mypy. A file that was only renamed does not count as added. The build folder
+must have been built, because clang-tidy uses its precompiled headers and generated files.
+
+Exits with 77 if git lacks the history that tells which files are new.
+"""
+import argparse
+import concurrent.futures
+import dataclasses
+import json
+import os
+import pathlib
+import re
+import shlex
+import subprocess
+import sys
+import tempfile
+
+ROOT = pathlib.Path(__file__).resolve().parents[1]
+BASE = "86434bb72"
+SKIPPED = 77
+
+Command = list[str]
+
+
+@dataclasses.dataclass(frozen=True)
+class Unit:
+    """How the build compiles one translation unit."""
+
+    folder: str
+    flags: tuple[str, ...]
+
+
+def git_files(*arguments: str) -> list[str]:
+    output = subprocess.check_output(["git", *arguments], cwd=ROOT, text=True)
+    return [name for name in output.split("\0") if name]
+
+
+def added_files() -> list[str]:
+    """Returns the new files, also those that are not committed, without recordings and test data."""
+    names = git_files("diff", "-z", "--name-only", "--find-renames", "-l0", "--diff-filter=A", BASE)
+    names += git_files("ls-files", "-z", "--others", "--exclude-standard")
+    return sorted(name for name in names if not re.search(r"^tests/cases/|/data/", name))
+
+
+def compiled_sources(build: pathlib.Path) -> dict[str, Unit]:
+    """Returns the unit of each source, by its absolute path."""
+    units = {}
+    for entry in json.loads((build / "compile_commands.json").read_text()):
+        words = shlex.split(entry["command"])
+        # The folder of the object keeps two units with the same flags apart.
+        unit = Unit(
+            os.path.join(entry["directory"], os.path.dirname(words[words.index("-o") + 1])),
+            tuple(words[1 : words.index("-o")]),
+        )
+        sources = [entry["file"]]
+        if "/Unity/" in entry["file"]:
+            sources = re.findall(r'^#include "(.+)"', pathlib.Path(sources[0]).read_text(), re.M)
+        units.update(dict.fromkeys(sources, unit))
+    return units
+
+
+def unit_for(path: str, units: dict[str, Unit]) -> Unit:
+    """A header, or a source that this build leaves out, goes with the nearest one that it has."""
+
+    def nearness(other: str) -> tuple[int, int]:
+        return len(os.path.commonpath([path, other])), -other.count("/")
+
+    own = os.path.splitext(path)[0] + ".cpp"
+    return units.get(own) or units[max(units, key=nearness)]
+
+
+def tidy_commands(names: list[str], build: pathlib.Path, scratch: pathlib.Path) -> list[Command]:
+    """Checks the new files of a unit together, because most of the time goes into Qt's headers."""
+    units = compiled_sources(build)
+    groups: dict[Unit, list[str]] = {}
+    for name in sorted(names, key=lambda each: each.endswith(".cpp")):
+        groups.setdefault(unit_for(str(ROOT / name), units), []).append(name)
+
+    commands = []
+    for number, (unit, members) in enumerate(groups.items()):
+        source = scratch / f"unit{number}.cpp"
+        source.write_text("".join(f'#include "{ROOT / name}"\n' for name in members))
+        commands.append(
+            [
+                os.environ.get("CLANG_TIDY", "clang-tidy-19"),
+                "--quiet",
+                f"--config-file={ROOT / '.clang-tidy'}",
+                f"--header-filter=/({'|'.join(map(re.escape, members))})$",
+                str(source),
+                "--",
+                *unit.flags,
+            ]
+        )
+    return commands
+
+
+def lint_commands(names: list[str], build: pathlib.Path, scratch: pathlib.Path) -> list[Command]:
+    def ending(*suffixes: str) -> list[str]:
+        return [name for name in names if name.endswith(suffixes)]
+
+    linters = [
+        (["eslint", "--no-eslintrc", "--config", "packaging/eslintrc.json"], ending(".js", ".mjs")),
+        (["shellcheck", "--external-sources"], ending(".sh")),
+        (["flake8", "--config", "tests/.flake8"], ending(".py")),
+        (
+            ["mypy", "--strict", "--ignore-missing-imports", f"--cache-dir={scratch}"],
+            [name for name in ending(".py") if not name.startswith("tests/")],
+        ),
+    ]
+    commands = [command + files for command, files in linters if files]
+    return commands + tidy_commands(ending(".cpp", ".h"), build, scratch)
+
+
+def passes(command: Command) -> bool:
+    # Debian's eslint must find its modules even if Node.js is from elsewhere.
+    environment = os.environ | {"NODE_PATH": "/usr/share/nodejs:/usr/lib/nodejs"}
+    done = subprocess.run(command, cwd=ROOT, env=environment, capture_output=True, text=True)
+    if done.returncode != 0:
+        print(f"--- {command[0]}\n{done.stdout}{done.stderr}", flush=True)
+    return done.returncode == 0
+
+
+def has_history() -> bool:
+    command = ["git", "cat-file", "-e", BASE + "^{commit}"]
+    return subprocess.run(command, cwd=ROOT, capture_output=True).returncode == 0
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--build", type=pathlib.Path, default=ROOT / "build/release")
+    parser.add_argument("files", nargs="*", help="check these, relative to the repository, instead")
+    options = parser.parse_args()
+    if not options.files and not has_history():
+        print(f"Nothing was checked, because git does not have the commit {BASE}.")
+        return SKIPPED
+
+    names = options.files or added_files()
+    with tempfile.TemporaryDirectory() as scratch:
+        commands = lint_commands(names, options.build.resolve(), pathlib.Path(scratch))
+        with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
+            failures = list(pool.map(passes, commands)).count(False)
+    print(f"{len(names)} files, {len(commands)} runs of a linter, {failures} with findings")
+    return 1 if failures else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
