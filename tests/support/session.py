@@ -5,10 +5,11 @@ import hashlib
 import json
 import os
 import pathlib
+import re
 import socket
 import threading
 
-PROTOCOL = 16  # the version for session.open
+PROTOCOL = 17  # the version for session.open
 TIMEOUT = 120  # seconds for one call
 
 
@@ -86,7 +87,12 @@ class Session:
         self._stream = self._socket.makefile("rb")
         self._socket.settimeout(TIMEOUT)
         self._socket.connect(socket_path(self._data))
-        self._exchange("session.open", [PROTOCOL])
+        try:
+            self._exchange("session.open", [PROTOCOL])
+        except RuntimeError as refusal:  # Tests and benchmarks also drive earlier programs.
+            if not (other := re.search(r"engine uses version (\d+)", str(refusal))):
+                raise
+            self._exchange("session.open", [int(other[1])])
         self._exchange(self.SUBSCRIPTION, [])
 
     def _exchange(self, method, params):
