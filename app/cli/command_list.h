@@ -107,8 +107,8 @@ struct OptionBuilder
     }
     OptionBuilder configurationMap() const
     {
-        return option("--configuration-map", "FILE",
-                      "With plain files: the map, as KEY=VALUE lines");
+        return option("--encoding", "NAME", "That of the configuration map, if it is not UTF-8")
+            .option("--configuration-map", "FILE", "With plain files: the map, as KEY=VALUE lines");
     }
     OptionBuilder alias() const { return option("--alias", "NAME", "The certificate (required)"); }
 

@@ -90,6 +90,7 @@ millrace_add_module(millrace_authoring
         search_reading.cpp
         sent_content.cpp
         sent_request.cpp
+        text_file.cpp
         variable_rename.cpp
         windows_paths.cpp
 )

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/authoring/documents.h"
 
+#include "engine/authoring/text_file.h"
 #include "engine/base/literals.h"
 #include "engine/channel_xml/channel_reader.h"
 #include "engine/channel_xml/file_references.h"
@@ -41,8 +42,9 @@ Result<PropertyTree> readExport(const QByteArray &xml, QStringList &report)
 Result<PreparedImport> prepareImport(const QString &fileName, const QByteArray &content)
 {
     PreparedImport prepared{content, {}};
-    if (fileName.endsWith(u".properties"_s, Qt::CaseInsensitive)) {
-        ASSIGN_OR_RETURN(const ConfigurationMap map, readConfigurationFile(content));
+    if (isPropertiesFile(fileName)) {
+        ASSIGN_OR_RETURN(const QByteArray text, decodeTextFile(content));
+        ASSIGN_OR_RETURN(const ConfigurationMap map, readConfigurationFile(text));
         prepared.xml = writeProperties(writeConfigurationMap("map", map));
     } else if (const Result<ImportFile> file = readChannels(content)) {
         for (const ChannelConfig &channel : file->channels)

@@ -1,18 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/authoring/message_file.h"
 
-#include "engine/text/charset.h"
+#include "engine/datatype/text_encoding.h"
 
 namespace millrace::authoring {
 
 QByteArray decodeMessageFile(const QByteArray &content, const ConnectorConfig &source)
 {
-    const PropertyTree &settings = source.properties;
-    if (content.isValidUtf8() || settings.flag("binary", false)
-        || settings.flag("dataTypeBinary", false))
-        return content;
-    const Result<Charset> charset = Charset::named(settings.string("charsetEncoding"));
-    return charset ? charset->toUtf8(content) : content;
+    const std::optional<TextEncoding> encoding = TextEncoding::ofSource(source.properties);
+    return encoding ? encoding->decode(content) : content;
 }
 
 } // namespace millrace::authoring

@@ -6,8 +6,8 @@
 namespace millrace::authoring {
 
 /// Returns the content of a file as the input of a preview or test, in which `source` does not run.
-/// UTF-8 is returned as it is. Other bytes are decoded with the Encoding of a source that has that
-/// setting and reads text. Thread-safe.
+/// It is decoded as that source decodes its messages, if it has an Encoding and reads text.
+/// Thread-safe.
 QByteArray decodeMessageFile(const QByteArray &content, const ConnectorConfig &source);
 
 } // namespace millrace::authoring

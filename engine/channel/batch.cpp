@@ -348,8 +348,8 @@ public:
         m_next = m_splitter.next();
         if (!hasNext()) // That run of the script has no message of its own.
             m_envelope.warnings += m_scriptWarnings;
-        if (m_options.charset)
-            m_envelope.warnings += decodingWarnings(m_envelope.content, *m_options.charset);
+        if (m_options.decoding)
+            m_options.decoding->complete(m_envelope);
 
         // A failed batch is incomplete, so the message before the failure is not marked as last.
         BatchPosition &position = *m_envelope.batch;

@@ -38,7 +38,11 @@ Destination::Destination(const ConnectorConfig &config, const ConnectorType &typ
                          Components components)
     : m_config(config), m_settings(DestinationSettings::from(config.properties)),
       m_properties(config.properties, type, components.literalWords),
-      m_streamedKey(type.streamedKey), m_components(std::move(components))
+      m_streamedKey(type.streamedKey),
+      m_passesKeptBytes(
+          type.summaryKind == PropertyKind::Channel
+          || std::ranges::count(type.properties, PropertyKind::Encoding, &PropertySpec::kind) > 0),
+      m_components(std::move(components))
 {}
 
 Result<void> Destination::start(const CompiledChannel &compiled)

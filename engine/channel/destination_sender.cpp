@@ -14,6 +14,7 @@
 #include "engine/channel/warnings/send_checks.h"
 #include "engine/model/diagnostics/diagnostic_table.h"
 #include "engine/model/message/run_record.h"
+#include "engine/text/kept_bytes.h"
 
 #include <QDateTime>
 
@@ -181,7 +182,7 @@ void DestinationSender::sendAndValidate(const PropertyTree &properties, SendRepo
         m_message.addWarning(diagnostic("possible-duplicate/retry"_code));
 
     normalizeStatus(response, m_settings);
-    if (response.status == MessageStatus::Sent && hasUndecodableBytes(response.message))
+    if (response.status == MessageStatus::Sent && hasKeptBytes(response.message))
         m_message.addWarning(diagnostic("damaged-response/bytes"_code));
     m_message.responseDate = QDateTime::currentMSecsSinceEpoch();
     report.response = std::move(response);

@@ -19,6 +19,7 @@
 #include "engine/channel/reprocessing/takeover.h"
 #include "engine/channel/scripts/processing_scripts.h"
 #include "engine/channel/scripts/script_contexts.h"
+#include "engine/channel/spi/decoded_text.h"
 #include "engine/channel/warnings/message_warnings.h"
 #include "engine/channel/warnings/recorded_failure.h"
 #include "engine/model/diagnostics/diagnostic_table.h"
@@ -115,6 +116,8 @@ Result<void> MessageProcessor::create(RawMessage raw)
     createSource(id, raw);
 
     RETURN_IF_ERROR(collectAttachments(raw));
+    if (raw.reprocessing && raw.form == ContentForm::Text)
+        decodeKeptBytes(raw.content, m_compiled.config.source);
     m_inputError = raw.error;
     if (!m_inputError.isEmpty())
         publishError(m_compiled, m_source, ErrorEventType::SourceConnector, m_inputError);

@@ -102,7 +102,7 @@ public:
                                                   const ValueMap &variables) override
     {
         const QByteArray header = headerValue(exchange.request().headers, "Authorization");
-        const QByteArray pair = headerTextToUtf8(QByteArray::fromBase64(header.mid(6)));
+        const QByteArray pair = QByteArray::fromBase64(header.mid(6));
         const qsizetype colon = pair.indexOf(':');
         if (header.left(6).toLower() == "basic " && colon > 0) {
             const std::optional<QByteArray> password = passwordOf(pair.left(colon), variables);

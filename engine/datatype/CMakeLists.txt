@@ -69,6 +69,7 @@ millrace_add_module(millrace_datatype
         output_check.cpp
         part_order.cpp
         raw/raw_data_type.cpp
+        text_encoding.cpp
         xml/xml_batch.cpp
         xml/xml_batch_reader.cpp
         xml/xml_data_type.cpp

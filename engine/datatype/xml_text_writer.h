@@ -28,8 +28,8 @@ public:
         m_out.append(name);
         m_out.append('>');
     }
-    /// Appends text, escaping markup, quotes, line breaks and non-ASCII characters. Invalid UTF-8
-    /// becomes U+FFFD. Other control characters are written unchanged.
+    /// Appends text, escaping markup, quotes, line breaks and non-ASCII characters. Kept bytes
+    /// and other control characters are written unchanged.
     void text(QByteArrayView utf8);
     /// Appends text, escaping only markup and carriage returns.
     void plainText(QByteArrayView utf8);

@@ -22,6 +22,7 @@ millrace_add_module(millrace_model
         errors/warning_levels.cpp
         errors/warning_state.cpp
         message/earlier_runs.cpp
+        message/kept_bytes_damage.cpp
         message/message.cpp
         message/message_document.cpp
         message/message_outcome.cpp

@@ -2,9 +2,7 @@
 #include "engine/net/http_content.h"
 
 #include "engine/base/literals.h"
-#include "engine/text/byte_order_mark.h"
 #include "engine/text/deflate.h"
-#include "engine/text/xml/xml_encoding.h"
 
 #include <QRegularExpression>
 
@@ -32,26 +30,6 @@ QByteArrayList splitParameters(const QByteArray &text)
     return parts;
 }
 
-// Converts in pieces, because a QString would take twice the size of a large body.
-QByteArray latin1TextToUtf8(QByteArrayView text)
-{
-    QByteArray utf8("");
-    for (qsizetype count = 0; !text.isEmpty(); text = text.sliced(count)) {
-        count = std::min<qsizetype>(text.size(), 64 << 10);
-        utf8 += QString::fromLatin1(text.first(count)).toUtf8();
-    }
-    return utf8;
-}
-
-// For XML and JSON. Valid UTF-8 outranks an XML declaration, which is often wrong.
-QByteArray structuredTextToUtf8(const QByteArray &body)
-{
-    if (body.isValidUtf8())
-        return body;
-    const Result<QByteArray> declared = xmlToUtf8(body, {});
-    return declared ? withoutByteOrderMark(*declared) : headerTextToUtf8(body);
-}
-
 } // namespace
 
 HttpContentType HttpContentType::parse(const QByteArray &text)
@@ -74,15 +52,6 @@ HttpContentType HttpContentType::of(const HttpHeaders &headers)
 {
     const QByteArray text = headerValue(headers, "Content-Type");
     return parse(text.isEmpty() ? QByteArray("text/plain") : text);
-}
-
-Charset HttpContentType::charset(const Charset &defaultValue) const
-{
-    const QByteArray name = parameters.value("charset");
-    if (name.isEmpty())
-        return defaultValue;
-    const Result<Charset> named = Charset::named(QString::fromLatin1(name));
-    return named ? *named : defaultValue;
 }
 
 Result<BinaryMimeTypes> BinaryMimeTypes::from(const QString &text, bool isRegex)
@@ -140,9 +109,13 @@ Result<HttpHeaders> decodedForm(QByteArray form, const Charset &charset)
         const std::optional<QByteArray> value = percentDecoded(field.mid(equals + 1));
         if (!name || !value)
             return Error{ErrorCode::Invalid, u"a parameter has a malformed % escape"_s};
-        const auto &added = parameters.emplace_back(charset.toUtf8(*name), charset.toUtf8(*value));
-        if (!added.first.isValidUtf8() || !added.second.isValidUtf8())
-            return Error{ErrorCode::Invalid, u"a parameter is not valid UTF-8"_s};
+        const std::optional<QByteArray> nameText = charset.decode(*name);
+        const std::optional<QByteArray> valueText = charset.decode(*value);
+        if (!nameText || !valueText) {
+            return Error{ErrorCode::Invalid,
+                         u"a parameter is not valid %1"_s.arg(QString::fromLatin1(charset.name()))};
+        }
+        parameters.emplace_back(*nameText, *valueText);
     }
     return parameters;
 }
@@ -167,26 +140,6 @@ QByteArray withQuery(const QByteArray &url, const QByteArray &query)
         : address.endsWith('?') || address.endsWith('&') ? ""
                                                          : "&";
     return address + joint + query + url.mid(end);
-}
-
-QByteArray headerTextToUtf8(const QByteArray &text)
-{
-    return text.isValidUtf8() ? text : latin1TextToUtf8(text);
-}
-
-Result<QByteArray> requestTextToUtf8(const QByteArray &body, const HttpContentType &type)
-{
-    if (const QByteArray name = type.parameters.value("charset"); !name.isEmpty()) {
-        if (name.compare("UTF-8", Qt::CaseInsensitive) == 0) // Saves the lookup.
-            return body;
-        const Result<Charset> charset = Charset::named(QString::fromLatin1(name));
-        if (!charset)
-            return Error{ErrorCode::Invalid, u"the content type names an unknown charset"_s};
-        return charset->toUtf8(body);
-    }
-    if (type.mimeType.endsWith("json") || type.mimeType.endsWith("xml"))
-        return structuredTextToUtf8(body);
-    return latin1TextToUtf8(body);
 }
 
 bool startsLikeHtml(const QByteArray &body)

@@ -24,8 +24,8 @@ struct HttpContentType
     static HttpContentType parse(const QByteArray &text);
     /// Returns the type in `headers`, or text/plain if there is none.
     static HttpContentType of(const HttpHeaders &headers);
-    /// Returns the charset parameter, or `defaultValue` if it is missing or unknown.
-    Charset charset(const Charset &defaultValue) const;
+    /// Returns the charset parameter, which may be empty.
+    QByteArray charsetName() const { return parameters.value("charset"); }
 };
 
 /// The set of MIME types whose content is treated as binary.
@@ -47,19 +47,13 @@ private:
 
 /// Encodes `parameters` as application/x-www-form-urlencoded in `charset`.
 QByteArray encodedForm(const HttpHeaders &parameters, const Charset &charset);
-/// Parses a query or a form into UTF-8. Fails with Invalid for a malformed escape, malformed UTF-8
-/// or more than 10,000 parameters.
+/// Parses a query or a form into UTF-8. Fails with Invalid for a malformed escape, bytes that
+/// contradict `charset`, or more than 10,000 parameters.
 Result<HttpHeaders> decodedForm(QByteArray form, const Charset &charset);
 /// Replaces the % escapes of `text`. Returns nothing if one is malformed.
 std::optional<QByteArray> percentDecoded(const QByteArray &text);
 /// Appends the encoded `query` to the one that `url` may already have.
 QByteArray withQuery(const QByteArray &url, const QByteArray &query);
-
-/// Decodes text from a header, which peers write in UTF-8 or ISO-8859-1.
-QByteArray headerTextToUtf8(const QByteArray &text);
-/// Decodes the body of a request by the charset of `type`. Without one, the encoding of JSON and
-/// XML is detected, and other text is ISO-8859-1. Fails with Invalid for an unknown charset.
-Result<QByteArray> requestTextToUtf8(const QByteArray &body, const HttpContentType &type);
 
 /// Returns whether `body` begins with an HTML document, whatever its declared type.
 bool startsLikeHtml(const QByteArray &body);

@@ -77,8 +77,11 @@ Result<HttpHeaders, HttpRefusal> readParameters(HttpExchange &exchange)
         return HttpRefusal(400, parameters.error());
     if (hasFormBody(request)) {
         ASSIGN_OR_RETURN(const auto body, readDecodedBody(exchange, maxFormBytes));
-        const Result<HttpHeaders> fields = decodedForm(
-            body, HttpContentType::of(request.headers).charset(Charset()));
+        const Result<Charset> charset = Charset::named(
+            QString::fromLatin1(HttpContentType::of(request.headers).charsetName()));
+        if (!charset)
+            return HttpRefusal(400, {ErrorCode::Invalid, u"the form has an unknown charset"_s});
+        const Result<HttpHeaders> fields = decodedForm(body, *charset);
         if (!fields)
             return HttpRefusal(400, fields.error());
         parameters->insert(parameters->end(), fields->begin(), fields->end());

@@ -99,7 +99,7 @@ Result<bool, HttpRefusal> HttpParser::parseHead(QByteArrayView &input, HttpReque
 
     const auto &message = d->parser.get();
     head.method = fromBeast(message.method_string());
-    head.target = headerTextToUtf8(fromBeast(message.target()));
+    head.target = fromBeast(message.target());
     head.protocol = message.version() == 10 ? "HTTP/1.0" : "HTTP/1.1";
     for (const auto &field : message) {
         // Beast would take the request for one without a body.
@@ -110,7 +110,7 @@ Result<bool, HttpRefusal> HttpParser::parseHead(QByteArrayView &input, HttpReque
         const bool isStandard = field.name() != http::field::unknown;
         head.headers.emplace_back(
             fromBeast(isStandard ? http::to_string(field.name()) : field.name_string()),
-            headerTextToUtf8(fromBeast(field.value())));
+            fromBeast(field.value()));
     }
     const size_t hostCount = message.count(http::field::host);
     if (hostCount > 1 || (hostCount == 0 && message.version() != 10))

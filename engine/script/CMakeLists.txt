@@ -107,6 +107,7 @@ millrace_add_module(millrace_script SEPARATE_FOLDERS analysis e4x host java mist
         realm/effects.cpp
         realm/host.cpp
         realm/jvm_bridge.cpp
+        realm/kept_text.cpp
         realm/long_arrays.cpp
         realm/map_object.cpp
         realm/map_read_cache.cpp

@@ -6,6 +6,7 @@
 #include "engine/authoring/documents.h"
 #include "engine/channel/attachment/attachment_tokens.h"
 #include "engine/channel/preview/simulated_connectors.h"
+#include "engine/datatype/text_encoding.h"
 #include "engine/model/errors/error_text.h"
 #include "engine/text/charset.h"
 
@@ -76,7 +77,10 @@ QByteArray asReceived(const PropertyTree &payload, const PropertyTree &sent,
                                             &PropertySpec::kind);
     if (encoding == type.properties.end())
         return payload.text;
-    const Result<Charset> charset = Charset::named(sent.trimmed(encoding->key));
+    const Result<TextEncoding> chosen = TextEncoding::from(sent, encoding->key,
+                                                           encoding->defaultValue);
+    const std::optional<Charset> charset = chosen ? chosen->charsetToWrite(payload.text)
+                                                  : std::nullopt;
     qsizetype replacedCount = 0;
     const QByteArray bytes = charset ? charset->fromUtf8(payload.text, &replacedCount)
                                      : QByteArray();

@@ -32,4 +32,5 @@ millrace_add_module(millrace_text
         json_text.cpp
         json_tokenizer.cpp
         json_tree.cpp
+        kept_bytes.cpp
 )

@@ -2,6 +2,9 @@
 #include "engine/text/charset.h"
 
 #include "engine/base/literals.h"
+#include "engine/text/kept_bytes.h"
+
+#include <QStringConverter>
 
 // QStringConverter cannot choose the replacement character or report truncated input.
 #include <unicode/ucnv.h>
@@ -53,6 +56,39 @@ void writeReplacementCharacter(const void *hasError, UConverterToUnicodeArgs *ar
     ucnv_cbToUWriteUChars(arguments, u"\ufffd", 1, 0, status);
 }
 
+void writeKeptBytes(const void *hasError, UConverterToUnicodeArgs *arguments, const char *bytes,
+                    int32_t length, UConverterCallbackReason reason, UErrorCode *status)
+{
+    if (reason > UCNV_IRREGULAR)
+        return;
+    *static_cast<bool *>(const_cast<void *>(hasError)) = true;
+    *status = U_ZERO_ERROR;
+    QString escapes;
+    for (const char byte : QByteArrayView(bytes, length))
+        escapes += QChar(0xdc00 + uchar(byte));
+    ucnv_cbToUWriteUChars(arguments, QStringView(escapes).utf16(), length, 0, status);
+}
+
+// QString::toUtf8() would replace the escapes of kept bytes.
+QByteArray utf8WithKeptBytes(QStringView text)
+{
+    QByteArray utf8;
+    qsizetype done = 0;
+    for (qsizetype i = 0; i < text.size(); ++i) {
+        if (text[i].row() == 0xdc && (i == 0 || !text[i - 1].isHighSurrogate())) {
+            utf8 += text.sliced(done, i - done).toUtf8();
+            utf8 += escapedBytes(QByteArray(1, char(text[i].cell())));
+            done = i + 1;
+        }
+    }
+    return utf8 + text.sliced(done).toUtf8();
+}
+
+bool hasOnlyAscii(QByteArrayView bytes)
+{
+    return std::ranges::all_of(bytes, [](uchar byte) { return byte < 0x80; });
+}
+
 // ICU counts in 32 bits, so input is converted in slices of this many units.
 constexpr qsizetype conversionSlice = 1 << 20;
 
@@ -84,7 +120,16 @@ void correctControls(QString &text, const UConverter *converter, QStringView fro
 
 } // namespace
 
+// With As declared, each message looks up a name, which would open several converters.
 std::optional<Charset> Charset::find(const QString &name)
+{
+    thread_local std::pair<QString, std::optional<Charset>> last;
+    if (name != last.first)
+        last = {name, open(name)};
+    return last.second;
+}
+
+std::optional<Charset> Charset::open(const QString &name)
 {
     // ICU would interpret other characters as a path or as converter options.
     const auto isLegal = [](QChar c) {
@@ -109,7 +154,27 @@ std::optional<Charset> Charset::find(const QString &name)
     charset.m_converterName = converterName(charset.m_alias.constData());
     charset.m_skipsByteOrderMark = charset.m_converterName == "UTF-32BE"
         || charset.m_converterName == "UTF-32LE";
-    return charset.m_converterName.isEmpty() ? std::nullopt : std::optional(charset);
+    if (charset.m_converterName.isEmpty())
+        return std::nullopt;
+
+    const icu::LocalUConverterPointer converter(openConverter(charset.m_converterName));
+    if (ucnv_getMinCharSize(converter.getAlias()) > 1)
+        charset.m_shape = Shape::Wide;
+    else if (ucnv_getMaxCharSize(converter.getAlias()) == 1)
+        charset.m_shape = Shape::SingleByte;
+    // These bytes differ in EBCDIC, in national variants of ASCII, and in encodings that shift.
+    const QByteArray probe = "AZaz09#$@[\\]^`{|}~\n\x1b$B+-";
+    charset.m_isAsciiBased = charset.toUtf8(probe) == probe;
+    return charset;
+}
+
+std::optional<Charset> Charset::ofByteOrderMark(QByteArrayView bytes)
+{
+    const std::optional<QStringConverter::Encoding> marked = QStringConverter::encodingForData(
+        bytes);
+    if (!marked)
+        return std::nullopt;
+    return named(QString::fromLatin1(QStringConverter::nameForEncoding(*marked))).value();
 }
 
 Result<Charset> Charset::named(const QString &name)
@@ -128,6 +193,8 @@ Result<Charset> Charset::named(const QString &name)
 
 QByteArray Charset::name() const
 {
+    if (isUtf8())
+        return m_converterName;
     for (const char *standard : {"MIME", "IANA"}) {
         UErrorCode status = U_ZERO_ERROR;
         const char *name = ucnv_getStandardName(m_alias.constData(), standard, &status);
@@ -138,6 +205,46 @@ QByteArray Charset::name() const
     return m_alias;
 }
 
+std::optional<QByteArray> Charset::decode(const QByteArray &bytes) const
+{
+    if (isUtf8())
+        return hasKeptBytes(bytes) ? std::nullopt : std::optional(bytes);
+    if (isSingleByte() && bytes.isValidUtf8() && !hasOnlyAscii(bytes))
+        return std::nullopt;
+
+    CharsetDecoder decoder(*this);
+    QByteArray text = decoder.decode(bytes, CharsetDecoder::Chunk::Last);
+    return decoder.hasError() ? std::nullopt : std::optional(std::move(text));
+}
+
+QByteArray Charset::keep(const QByteArray &bytes) const
+{
+    if (isUtf8() && keptBytesIn(bytes) == KeptBytes::Plain)
+        return bytes;
+    if (!m_isAsciiBased)
+        return escapedBytes(bytes);
+
+    // The second byte of a character may look like a delimiter, so go by characters.
+    const icu::LocalUConverterPointer converter(openConverter(m_converterName));
+    QByteArray text;
+    for (const char *at = bytes.begin(); at != bytes.end();) {
+        const char *const start = at;
+        if (uchar(*at) < 0x80) {
+            text += *at++;
+            continue;
+        }
+        constexpr qsizetype longestCharacter = 4;
+        UErrorCode status = U_ZERO_ERROR;
+        ucnv_reset(converter.getAlias());
+        ucnv_getNextUChar(converter.getAlias(), &at,
+                          at + std::min(bytes.end() - at, std::ptrdiff_t(longestCharacter)),
+                          &status);
+        at = std::max(at, start + 1);
+        text += escapedBytes({start, at});
+    }
+    return text;
+}
+
 QByteArray Charset::toUtf8(const QByteArray &bytes) const
 {
     return isUtf8() ? bytes : CharsetDecoder(*this).decode(bytes, CharsetDecoder::Chunk::Last);
@@ -145,7 +252,20 @@ QByteArray Charset::toUtf8(const QByteArray &bytes) const
 
 QByteArray Charset::fromUtf8(const QByteArray &utf8, qsizetype *replacedCount) const
 {
-    if (isUtf8() || utf8.isEmpty())
+    if (isUtf8())
+        return withRestoredBytes(utf8);
+    if (!hasKeptBytes(utf8))
+        return encodeCharacters(utf8, replacedCount);
+
+    QByteArray bytes;
+    for (const TextRun &run : textRunsOf(utf8))
+        bytes += run.isKept ? run.content : encodeCharacters(run.content, replacedCount);
+    return bytes;
+}
+
+QByteArray Charset::encodeCharacters(const QByteArray &utf8, qsizetype *replacedCount) const
+{
+    if (utf8.isEmpty())
         return utf8;
     // ICU would write these two in the machine's byte order.
     const bool needsByteOrder = m_converterName == "UTF-16" || m_converterName == "UTF-32";
@@ -176,13 +296,13 @@ QByteArray Charset::fromUtf8(const QByteArray &utf8, qsizetype *replacedCount) c
     return bytes;
 }
 
-CharsetDecoder::CharsetDecoder(const Charset &charset)
+CharsetDecoder::CharsetDecoder(const Charset &charset, Malformed malformed)
     : m_converter(openConverter(charset.m_converterName)),
       m_skipsByteOrderMark(charset.m_skipsByteOrderMark)
 {
     UErrorCode status = U_ZERO_ERROR;
-    ucnv_setToUCallBack(m_converter, writeReplacementCharacter, &m_hasError, nullptr, nullptr,
-                        &status);
+    const auto write = malformed == Malformed::Keep ? writeKeptBytes : writeReplacementCharacter;
+    ucnv_setToUCallBack(m_converter, write, &m_hasError, nullptr, nullptr, &status);
 }
 
 CharsetDecoder::~CharsetDecoder()
@@ -208,13 +328,13 @@ QByteArray CharsetDecoder::decode(QByteArrayView bytes, Chunk chunk)
     if (!text.isEmpty() && std::exchange(m_skipsByteOrderMark, false) && text[0] == u'\ufeff')
         text.remove(0, 1);
     correctControls(text, m_converter, permutedControls, asciiControls);
-    return text.toUtf8();
+    return m_hasError ? utf8WithKeptBytes(text) : text.toUtf8();
 }
 
 Utf8Source::Utf8Source(ByteSource &bytes, const Charset &charset) : m_bytes(bytes)
 {
     if (!charset.isUtf8())
-        m_decoder.emplace(charset);
+        m_decoder.emplace(charset, CharsetDecoder::Malformed::Keep);
 }
 
 Result<qsizetype> Utf8Source::read(char *buffer, qsizetype size)

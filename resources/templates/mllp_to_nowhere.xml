@@ -42,7 +42,7 @@
       <maxConnections>20</maxConnections>
       <keepConnectionOpen>true</keepConnectionOpen>
       <dataTypeBinary>false</dataTypeBinary>
-      <charsetEncoding>UTF-8</charsetEncoding>
+      <charsetEncoding asDeclared="true">DEFAULT_ENCODING</charsetEncoding>
       <respondOnNewConnection>0</respondOnNewConnection>
       <responseAddress></responseAddress>
       <responsePort></responsePort>

@@ -91,7 +91,7 @@
         <errorOnExists>false</errorOnExists>
         <temporary>false</temporary>
         <binary>false</binary>
-        <charsetEncoding>UTF-8</charsetEncoding>
+        <charsetEncoding asDeclared="true">DEFAULT_ENCODING</charsetEncoding>
         <template>${message.encodedData}</template>
       </properties>
       <transformer version="4.5.2">

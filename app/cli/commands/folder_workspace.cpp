@@ -52,9 +52,10 @@ QString describeDifferences(const FolderStatus &status, const QStringList &diffe
     return text.arg(differences.join(u"\n  "_s));
 }
 
-Result<void> loadConfigurationMap(const QString &path, const EngineServices &services)
+Result<void> loadConfigurationMap(const QString &path, const QString &encoding,
+                                  const EngineServices &services)
 {
-    ASSIGN_OR_RETURN(const QByteArray content, readInput(path));
+    ASSIGN_OR_RETURN(const QByteArray content, readTextInput(path, encoding));
     // The name selects the format. A build server's file of secrets may have any name.
     const auto prepared = authoring::prepareImport(u".properties"_s, content);
     if (!prepared)
@@ -166,7 +167,8 @@ Result<OpenedWorkspace> openFiles(const QString &root, const CommandLine &line,
     }
 
     if (line.has(u"--configuration-map"_s))
-        RETURN_IF_ERROR(loadConfigurationMap(line.value(u"--configuration-map"_s), services));
+        RETURN_IF_ERROR(loadConfigurationMap(line.value(u"--configuration-map"_s),
+                                             line.value(u"--encoding"_s), services));
     if (line.has(u"--warning-levels"_s)) {
         WorkspaceSettings settings = services.configuration.workspaceSettings();
         settings.warningLevels = line.value(u"--warning-levels"_s);

@@ -8,6 +8,7 @@
 #include "engine/authoring/channel_parts.h"
 #include "engine/authoring/documents.h"
 #include "engine/authoring/import_conflicts.h"
+#include "engine/authoring/text_file.h"
 #include "engine/authoring/windows_paths.h"
 #include "engine/base/literals.h"
 #include "engine/workspace/files/project_folder.h"
@@ -47,9 +48,11 @@ Result<std::vector<File>> readImportedFolder(const QString &name, std::vector<Er
     return files;
 }
 
-Result<File> readImportedFile(const QString &name)
+Result<File> readImportedFile(const QString &name, const QString &encoding)
 {
-    ASSIGN_OR_RETURN(const QByteArray xml, readExportInput(name));
+    ASSIGN_OR_RETURN(const QByteArray xml,
+                     authoring::isPropertiesFile(name) ? readTextInput(name, encoding)
+                                                       : readExportInput(name));
     const auto prepared = authoring::prepareImport(name, xml);
     return prepared ? Result<File>(File{name, *prepared}) : inFile(name, prepared.error());
 }
@@ -241,7 +244,8 @@ Result<ExitCode> importFiles(const CommandLine &line, EngineAccess &engine)
             ASSIGN_OR_RETURN(const std::vector<File> inFolder, readImportedFolder(name, leftOut));
             files.insert(files.end(), inFolder.begin(), inFolder.end());
         } else {
-            ASSIGN_OR_RETURN(files.emplace_back(), readImportedFile(name));
+            ASSIGN_OR_RETURN(files.emplace_back(),
+                             readImportedFile(name, line.value(u"--encoding"_s)));
         }
     }
 
@@ -313,6 +317,7 @@ void addImportCommands(CommandList &list)
         .flag("--replace", "Replace channels that have the same ID or name, or existing parts")
         .flag("--copy", "Import channels that have a known ID or name as copies")
         .exclusive("--replace", "--copy")
+        .option("--encoding", "NAME", "The encoding of a .properties file, if it is not UTF-8")
         .option("--into", "NAME", "Import connectors, filters or transformers into this channel")
         .option("--destination", "N", "With --into: the destination that gets the steps")
         .flag("--response", "With --destination: import as its response transformer")

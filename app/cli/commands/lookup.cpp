@@ -145,7 +145,7 @@ constexpr LookupAction lookupActions[] = {
     {"create TABLE", "Add an empty table", "--description", "Created the table", createLookupTable},
     {"rename TABLE NAME", "Give it another name", "", "Renamed the table", renameLookupTable},
     {"delete TABLE", "Delete it", "", "Deleted the table", deleteLookupTable},
-    {"import FILE", "Import CSV or BridgeLink's JSON", "--table --replace --merge",
+    {"import FILE", "Import CSV or BridgeLink's JSON", "--table --encoding --replace --merge",
      "Imported the table", importLookupTable},
     {"export TABLE", "Print it as BridgeLink's JSON", "--csv", nullptr, exportLookupTable},
 };
@@ -153,7 +153,8 @@ constexpr LookupAction lookupActions[] = {
 Result<LookupTable> readImportedLookup(const CommandLine &line)
 {
     const QString fileName = line.files.at(1);
-    ASSIGN_OR_RETURN(const QByteArray content, readInput(fileName));
+    ASSIGN_OR_RETURN(const QByteArray content,
+                     readTextInput(fileName, line.value(u"--encoding"_s)));
     Result<LookupTable> table = authoring::mapping::readLookupFile(fileName, content);
     if (!table)
         return Error{table.error().code, u"%1: %2"_s.arg(fileName, table.error().message)};
@@ -219,6 +220,7 @@ void addLookupCommands(CommandList &list)
              {" ACTION [ARGUMENT...]", 1, 4})
         .option("--description", "TEXT", "create: what the table is for")
         .option("--table", "NAME", "import: the name, instead of that in or of the file")
+        .option("--encoding", "NAME", "import: that of the file, if it is not UTF-8")
         .flag("--replace", "import: replace the table of that name")
         .flag("--merge", "import: add to it, replacing rows that have the same key")
         .exclusive("--replace", "--merge")

@@ -7,6 +7,7 @@
 #include "app/cli/output/terminal.h"
 #include "engine/api/channel_service.h"
 #include "engine/authoring/export_file.h"
+#include "engine/authoring/text_file.h"
 #include "engine/base/literals.h"
 #include "engine/base/log_format.h"
 #include "engine/base/thread_name.h"
@@ -221,6 +222,18 @@ Result<QByteArray> readInput(const QString &name)
                 name, file.errorString(), QFileInfo(name).isFile() ? u"permissions"_s : u"path"_s)};
     }
     return file.readAll();
+}
+
+Result<QByteArray> readTextInput(const QString &name, const QString &encoding)
+{
+    ASSIGN_OR_RETURN(const QByteArray bytes, readInput(name));
+    Result<QByteArray> text = authoring::decodeTextFile(bytes, encoding);
+    if (!text) {
+        return Error{ErrorCode::Invalid,
+                     u"%1: %2. Name its encoding, as in --encoding windows-1252"_s.arg(
+                         name, text.error().message)};
+    }
+    return text;
 }
 
 Result<QByteArray> readExportInput(const QString &name)

@@ -62,6 +62,9 @@ QStringList importWarnings(const ImportOutcome &outcome);
 void printMigrationSummary(QStringList items);
 /// Reads a whole file, or stdin for "-". Fails with Io.
 Result<QByteArray> readInput(const QString &name);
+/// Like readInput(), for text in `encoding`, which is the value of --encoding and may be empty.
+/// Returns UTF-8. Also fails as authoring::decodeTextFile() does, naming that option.
+Result<QByteArray> readTextInput(const QString &name, const QString &encoding);
 /// Like readInput(), for a channel or other configuration. See authoring::readExportFile().
 Result<QByteArray> readExportInput(const QString &name);
 

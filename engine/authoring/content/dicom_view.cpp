@@ -7,6 +7,7 @@
 #include "engine/datatype/dicom/dicom_image.h"
 #include "engine/datatype/dicom/dicom_pixel_data.h"
 #include "engine/datatype/dicom/dicom_values.h"
+#include "engine/text/kept_bytes.h"
 
 #include <algorithm>
 
@@ -31,8 +32,8 @@ void addDicomRows(const std::vector<DicomElement> &elements, DicomCharset &outer
             || (!traits.isText() && element.value.size() > longestBinary))
             row.bulkBytes = element.value.size();
         else
-            row.value = QString::fromUtf8(
-                dicomValueText(element.value.left(longestText), element.vr, charset));
+            row.value = QString::fromUtf8(withKeptBytesShown(
+                dicomValueText(element.value.left(longestText), element.vr, charset)));
         for (const DicomItem &item : element.items)
             row.bulkBytes += item.fragment.size();
         rows.push_back(std::move(row));

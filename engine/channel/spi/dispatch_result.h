@@ -5,13 +5,14 @@
 #include "engine/datatype/batch_splitter.h"
 #include "engine/model/diagnostics/diagnostic.h"
 #include "engine/model/message/message.h"
-#include "engine/text/charset.h"
 
 #include <chrono>
 #include <functional>
 #include <optional>
 
 namespace millrace {
+
+class DecodedBatch;
 
 /// The outcome of a message that the channel accepted; processing errors are in `sourceStatus` and
 /// `response`. It holds the message's processing permit and keeps the channel from stopping, so
@@ -71,7 +72,7 @@ struct StreamOptions
     /// Called on the dispatching thread after each message is split off, with the size of those
     /// that are in memory.
     std::function<void(qint64 unprocessedBytes)> onSplit = {};
-    std::optional<Charset> charset = {}; ///< What the payload was decoded from.
+    DecodedBatch *decoding = nullptr; ///< The payload, if the connector decodes it.
     std::optional<qint64> fileBytes = {}; ///< The size of the payload's file, if it is one.
     /// Called when the payload has ended. Returns the RawMessage::error of its last message.
     std::function<QString()> errorAtEnd = {};

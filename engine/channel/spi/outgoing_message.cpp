@@ -5,9 +5,10 @@
 
 namespace millrace {
 
-Result<QByteArray> OutgoingMessage::encode(const QByteArray &text, const Charset &charset) const
+Result<QByteArray> OutgoingMessage::encode(const QByteArray &text,
+                                           const TextEncoding &encoding) const
 {
-    const EncodedText encoded(text, charset);
+    const EncodedText encoded(text, encoding);
     if (encoded.warning)
         RETURN_IF_ERROR(warn(*encoded.warning));
     return encoded.bytes;

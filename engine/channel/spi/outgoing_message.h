@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/datatype/text_encoding.h"
 #include "engine/model/config/property_tree.h"
 #include "engine/model/diagnostics/diagnostic.h"
 #include "engine/model/message/message.h"
 #include "engine/script/script_context.h"
-#include "engine/text/charset.h"
 
 #include <chrono>
 #include <functional>
@@ -65,9 +65,8 @@ struct OutgoingMessage
         return std::vector<Attachment>{{{}, {}, content}};
     }
 
-    /// Encodes `text`. Characters that `charset` lacks become '?'. Calls warn as EncodedText
-    /// says, and fails if that does.
-    Result<QByteArray> encode(const QByteArray &text, const Charset &charset) const;
+    /// Encodes `text`. Calls warn as EncodedText says, and fails if that does.
+    Result<QByteArray> encode(const QByteArray &text, const TextEncoding &encoding) const;
 
     /// Returns the rendered property at `path`, or `defaultValue` if it is missing.
     QByteArray value(QByteArrayView path, const QByteArray &defaultValue = {}) const

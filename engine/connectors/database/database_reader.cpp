@@ -185,16 +185,14 @@ Result<std::unique_ptr<SourceConnector>> DatabaseReader::create(ConnectorContext
     const PropertyTree &settings = context.config().properties;
     RETURN_IF_ERROR(checkDatabaseSettings(context));
     ASSIGN_OR_RETURN(PollSchedule schedule, PollSchedule::from(settings));
-    const Result<Charset> charset = Charset::named(settings.trimmed("encoding"));
-    if (!charset)
-        return Error{ErrorCode::Invalid, u"encoding: %1"_s.arg(charset.error().message)};
+    ASSIGN_OR_RETURN(const TextEncoding encoding, TextEncoding::from(settings, "encoding"));
     return std::unique_ptr<SourceConnector>(
-        std::make_unique<DatabaseReader>(context, std::move(schedule), *charset));
+        std::make_unique<DatabaseReader>(context, std::move(schedule), encoding));
 }
 
 DatabaseReader::DatabaseReader(ConnectorContext &context, PollSchedule schedule,
-                               const Charset &charset)
-    : PollingSource(context, std::move(schedule)), m_charset(charset),
+                               const TextEncoding &encoding)
+    : PollingSource(context, std::move(schedule)), m_encoding(encoding),
       m_updateMode(UpdateMode(properties().number("updateMode", 1))),
       m_source(RowSource::create(context))
 {}
@@ -240,7 +238,7 @@ Result<void> DatabaseReader::dispatchEach(const RowSource::Rows &rows, const Dis
 {
     static constexpr char declaration[] =
         "<?xml version=\"1.0\" encoding=\"UTF-8\" standalone=\"no\"?>\n";
-    RowFormatter formatter(m_charset);
+    RowFormatter formatter(m_encoding);
     const bool consumesRows = changesRows(properties().value("select"));
     Result<void> firstFailure;
     for (;;) {
@@ -280,7 +278,7 @@ Result<void> DatabaseReader::dispatchEach(const RowSource::Rows &rows, const Dis
 
 Result<void> DatabaseReader::dispatchTogether(const RowSource::Rows &rows, const Dispatch &dispatch)
 {
-    RowFormatter formatter(m_charset);
+    RowFormatter formatter(m_encoding);
     std::vector<ValueObject> all;
     QByteArray elements;
     qint64 count = 0;

@@ -17,7 +17,7 @@ public:
     static ConnectorType descriptor();
 
     /// `charset` is that of binary columns.
-    DatabaseReader(ConnectorContext &context, PollSchedule schedule, const Charset &charset);
+    DatabaseReader(ConnectorContext &context, PollSchedule schedule, const TextEncoding &encoding);
     ~DatabaseReader() override { stop(); }
     QString endpoint() const override;
 
@@ -38,7 +38,7 @@ private:
     Result<ConnectorMessage> dispatchXml(QByteArray xml, const Dispatch &dispatch);
     Result<void> update(const ProcessedRows &rows, ConnectorMessage *message);
 
-    const Charset m_charset;
+    const TextEncoding m_encoding;
     const UpdateMode m_updateMode;
     const std::unique_ptr<RowSource> m_source;
     bool m_hasLoggedUpdateFailure = false; // Since the last poll that succeeded.

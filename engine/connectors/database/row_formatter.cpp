@@ -28,7 +28,7 @@ Result<QByteArray> RowFormatter::format(const ValueObject &row, const QByteArray
         if (value.isNull())
             continue;
         const auto *bytes = value.get<QByteArray>();
-        const QByteArray text = escaper.escaped(bytes ? m_charset.toUtf8(*bytes)
+        const QByteArray text = escaper.escaped(bytes ? m_encoding.decode(*bytes)
                                                       : value.toText().toUtf8());
         const QByteArray name = elementName(column);
         children += indent + "    <" + name;

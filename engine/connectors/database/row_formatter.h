@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/datatype/text_encoding.h"
 #include "engine/model/values/value.h"
-#include "engine/text/charset.h"
 
 #include <QHash>
 
@@ -13,7 +13,7 @@ class RowFormatter
 {
 public:
     /// Binary values are decoded as text in `charset`.
-    explicit RowFormatter(const Charset &charset) : m_charset(charset) {}
+    explicit RowFormatter(const TextEncoding &encoding) : m_encoding(encoding) {}
 
     /// Returns the element for `row`, with `indent` before each tag that starts a line. Fails with
     /// Invalid if two columns have the same name.
@@ -22,7 +22,7 @@ public:
 private:
     QByteArray elementName(const QString &column);
 
-    const Charset m_charset;
+    const TextEncoding m_encoding;
     QHash<QString, QByteArray> m_names; ///< By column.
 };
 

@@ -56,10 +56,12 @@ void sortFiles(std::vector<FoundFile> &files, FileOrder order)
 
 QString fileNameText(const QByteArray &path)
 {
-    QStringList names;
-    for (const QByteArray &name : path.split('/'))
-        names.append(name.isValidUtf8() ? QString::fromUtf8(name) : QString::fromLatin1(name));
-    return names.join(u'/');
+    return QString::fromUtf8(path);
+}
+
+QByteArray withBytesOfName(QByteArray text, const QByteArray &name)
+{
+    return name.isValidUtf8() ? text : text.replace(fileNameText(name).toUtf8(), name);
 }
 
 Result<NameFilter> NameFilter::wildcards(const QString &text)

@@ -20,9 +20,10 @@ struct FoundFile
     QByteArray path() const { return joinPath(folder, name); }
 };
 
-/// Decodes a name or path. A name that is not UTF-8 is read as ISO 8859-1, because replacement
-/// characters would make different names equal.
+/// Returns a path as text, with U+FFFD for bytes that are not UTF-8. Open the file by `path`.
 QString fileNameText(const QByteArray &path);
+/// Returns `text`, which a template has made from the fileNameText() of `name`, with its bytes.
+QByteArray withBytesOfName(QByteArray text, const QByteArray &name);
 
 /// Matches file names against the File Reader's filter. Immutable.
 class NameFilter

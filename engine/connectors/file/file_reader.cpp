@@ -522,18 +522,18 @@ Result<std::unique_ptr<SourceConnector>> FileReader::create(ConnectorContext &co
     Result<FileReaderSettings> settings = FileReaderSettings::from(properties);
     if (!settings)
         return settings.error();
-    Result<Charset> charset = Charset::named(properties.string("charsetEncoding"));
-    if (!charset)
-        return charset.error();
+    Result<TextEncoding> encoding = TextEncoding::from(properties);
+    if (!encoding)
+        return encoding.error();
     return std::unique_ptr<SourceConnector>(
         std::make_unique<FileReader>(context, std::move(schedule).value(),
-                                     std::move(settings).value(), std::move(charset).value()));
+                                     std::move(settings).value(), std::move(encoding).value()));
 }
 
 FileReader::FileReader(ConnectorContext &context, PollSchedule schedule,
-                       FileReaderSettings settings, Charset charset)
+                       FileReaderSettings settings, TextEncoding encoding)
     : PollingSource(context, std::move(schedule)), m_settings(std::move(settings)),
-      m_charset(std::move(charset))
+      m_encoding(std::move(encoding))
 {}
 
 Result<void> FileReader::start()
@@ -787,10 +787,9 @@ Result<const AfterProcessingAction *> FileReader::takeWhole(const FoundFile &fil
         return unreadable(file, content.error());
     RawMessage message;
     message.form = m_settings.form;
-    message.content = message.form == ContentForm::Binary ? std::move(*content)
-                                                          : m_charset.toUtf8(*content);
+    message.content = std::move(*content);
     if (message.form == ContentForm::Text)
-        message.warnings = decodingWarnings(message.content, m_charset);
+        decodeMessage(message, m_encoding);
     message.sourceMap = sourceMap;
     return dispatch(file, std::move(message));
 }
@@ -858,14 +857,14 @@ Result<const AfterProcessingAction *> FileReader::takeBatch(const FoundFile &fil
         return unreadable(file, opened.error());
 
     WatchedSource bytes(**opened);
-    Utf8Source text(bytes, m_charset);
+    DecodedBatch text(bytes, m_encoding);
     RawMessage envelope;
     envelope.sourceMap = sourceMap;
     envelope.outputDurability = Durability::Durable;
     bool hasErrorResponse = false;
     StreamOptions options;
     options.inputId = inputId;
-    options.charset = m_charset;
+    options.decoding = &text;
     options.fileBytes = file.state.size;
     // These are the errors for which unreadable() leaves a file that still exists.
     options.willReadAgain = [&] {
@@ -1001,7 +1000,7 @@ Result<void> FileReader::move(const FoundFile &file, const AfterProcessingAction
         return folder.error();
     FoundFile target = file;
     if (!folder->trimmed().isEmpty()) {
-        Result<QByteArray> resolved = withoutSlash(*folder);
+        Result<QByteArray> resolved = withoutSlash(withBytesOfName(*folder, file.folder));
         if (m_remote)
             resolved = m_remote->resolve(file.folder, *resolved);
         else
@@ -1011,7 +1010,7 @@ Result<void> FileReader::move(const FoundFile &file, const AfterProcessingAction
         target.folder = *resolved;
     }
     if (name && !name->trimmed().isEmpty())
-        target.name = *name;
+        target.name = withBytesOfName(*name, file.name);
     RETURN_IF_ERROR(checkPath(target.path()));
     if (name && lastPathSegment(target.name).size() <= NAME_MAX) {
         // A file that has failed may be the only copy of its messages.

@@ -55,7 +55,7 @@ public:
     static ConnectorType descriptor();
 
     FileReader(ConnectorContext &context, PollSchedule schedule, FileReaderSettings settings,
-               Charset charset);
+               TextEncoding encoding);
     ~FileReader() override { stop(); }
 
     /// Warns of local folders that the actions cannot change, and starts polling.
@@ -112,7 +112,7 @@ private:
     void failed(const FoundFile &file, const QString &why);
 
     const FileReaderSettings m_settings;
-    const Charset m_charset;
+    const TextEncoding m_encoding;
     std::unique_ptr<FileSystem> m_files; ///< Set only during a poll.
     std::optional<RemoteLocation> m_remote; ///< Of the current poll, unless it is local.
     std::map<QByteArray, Leftover> m_leftovers; ///< By path. Polling thread only.

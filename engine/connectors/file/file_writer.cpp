@@ -405,15 +405,15 @@ std::vector<ExternalResource> FileWriter::externalResources(const PropertyTree &
 Result<std::unique_ptr<DestinationConnector>> FileWriter::create(ConnectorContext &context)
 {
     RETURN_IF_ERROR(checkScheme(context.config().properties));
-    Result<Charset> charset = Charset::named(context.config().properties.string("charsetEncoding"));
-    if (!charset)
-        return charset.error();
+    Result<TextEncoding> encoding = TextEncoding::from(context.config().properties);
+    if (!encoding)
+        return encoding.error();
     return std::unique_ptr<DestinationConnector>(
-        std::make_unique<FileWriter>(context, std::move(charset).value()));
+        std::make_unique<FileWriter>(context, std::move(encoding).value()));
 }
 
-FileWriter::FileWriter(ConnectorContext &context, Charset charset)
-    : DestinationConnector(context), m_charset(std::move(charset)),
+FileWriter::FileWriter(ConnectorContext &context, TextEncoding encoding)
+    : DestinationConnector(context), m_encoding(std::move(encoding)),
       m_urlPrefix(urlPrefix(context.config().properties)), m_partialWrite(recoveryStem(context)),
       m_claims(recoveryStem(context)), m_names(context)
 {}
@@ -458,6 +458,11 @@ Response FileWriter::send(const OutgoingMessage &message, std::stop_token stop)
     auto parts = message.splitAtAttachments(message.value("template"));
     if (!parts)
         return {};
+    // Only the first part has the declaration.
+    const std::optional<Charset> declared = parts->size() > 1
+        ? m_encoding.charsetToWrite(parts->front().content)
+        : std::nullopt;
+    const TextEncoding encoding = declared ? TextEncoding(*declared) : m_encoding;
     for (Attachment &part : *parts) {
         // A smaller object would be written as Base64, and the format must not depend on the size.
         if (part.type == streamedDicomFileType && !message.properties->flag("binary", false))
@@ -469,7 +474,7 @@ Response FileWriter::send(const OutgoingMessage &message, std::stop_token stop)
         const Result<QByteArray> bytes = templateBytes(
             message, part.content,
             message.properties->flag("binary", false) ? ContentForm::Binary : ContentForm::Text,
-            m_charset);
+            encoding);
         if (!bytes)
             return sendFailure(MessageStatus::Error, SendResult::NotSent, transport,
                                u"Error writing file"_s, bytes.error().message);

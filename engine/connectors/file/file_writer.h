@@ -28,7 +28,7 @@ public:
     /// Returns the descriptor to register this connector with.
     static ConnectorType descriptor();
 
-    FileWriter(ConnectorContext &context, Charset charset);
+    FileWriter(ConnectorContext &context, TextEncoding encoding);
     ~FileWriter() override;
 
     Result<void> start() override;
@@ -58,7 +58,7 @@ private:
     std::shared_ptr<OpenFile> openFileAt(const QByteArray &path);
     Result<void> append(const QByteArray &path, const Output &content, Durability durability);
 
-    const Charset m_charset;
+    const TextEncoding m_encoding;
     const QString m_urlPrefix; ///< Empty for local files.
     PartialWriteRecord m_partialWrite;
     WriteClaims m_claims;

@@ -11,5 +11,6 @@ millrace_add_module(millrace_connector_http
         http_sender.cpp
         http_xml.cpp
         operation_outcome.cpp
+        request_encoding.cpp
         static_resources.cpp
 )

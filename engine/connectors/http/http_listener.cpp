@@ -111,7 +111,7 @@ std::vector<PropertySpec> listenerResponseSpecs()
          .kind = PropertyKind::Encoding,
          .defaultValue = "UTF-8",
          .label = SpecText::tr("Encoding"),
-         .help = SpecText::tr("The character set of responses. Requests declare their own."),
+         .help = SpecText::tr("The character set of responses."),
          .group = PropertyGroup::Response},
     };
 }
@@ -182,17 +182,6 @@ ValueMap sampleRequestMap(const PropertyTree &settings)
                        {});
 }
 
-// Text in ISO-8859-1 that has other characters than ASCII is hardly ever valid UTF-8.
-bool isUndeclaredUtf8(const HttpRequestHead &request, const QByteArray &body)
-{
-    const HttpContentType type = HttpContentType::of(request.headers);
-    const bool hasOwnEncoding = !type.parameters.value("charset").isEmpty()
-        || type.mimeType.endsWith("json") || type.mimeType.endsWith("xml")
-        || type.mimeType.startsWith("multipart/") || hasFormBody(request);
-    return !hasOwnEncoding && std::ranges::any_of(body, [](uchar c) { return c > 127; })
-        && body.isValidUtf8();
-}
-
 } // namespace
 
 ConnectorType HttpListener::descriptor()
@@ -200,6 +189,7 @@ ConnectorType HttpListener::descriptor()
     ConnectorType type = describe(
         "80", joinSpecs({listenerMessageSpecs(), listenerResponseSpecs(), listenerPathSpecs()}));
     type.transportName = u"HTTP Listener"_s;
+    RequestEncoding::describe(type);
     type.replies = ConnectorType::Replies::Always;
     type.noReplyHelp = SpecText::tr("The sender still gets an HTTP status, which is a success by "
                                     "default, even if the message fails.");
@@ -230,27 +220,25 @@ Result<std::unique_ptr<SourceConnector>> HttpListener::create(ConnectorContext &
         return Error{
             ErrorCode::Invalid,
             u"xmlBody is true, but only a plain body can be split into messages (processBatch is true)"_s};
-    const Result<Charset> charset = Charset::named(values.trimmed("charset"));
-    if (!charset)
-        return Error{ErrorCode::Invalid,
-                     u"charset: unknown character set \"%1\""_s.arg(values.trimmed("charset"))};
+    ASSIGN_OR_RETURN(const TextEncoding encoding, TextEncoding::from(values, "charset", "UTF-8"));
+    ASSIGN_OR_RETURN(const RequestEncoding requestEncoding, RequestEncoding::from(values));
     const Result<BinaryMimeTypes> binaryTypes = BinaryMimeTypes::from(
         values.trimmed("binaryMimeTypes", QString::fromLatin1(BinaryMimeTypes::defaultPattern)),
         values.flag("binaryMimeTypesRegex", true));
     if (!binaryTypes)
         return Error{ErrorCode::Invalid, u"binaryMimeTypes is "_s + binaryTypes.error().message};
     return std::unique_ptr<SourceConnector>(
-        std::make_unique<HttpListener>(context, *charset, *binaryTypes));
+        std::make_unique<HttpListener>(context, encoding, requestEncoding, *binaryTypes));
 }
 
-HttpListener::HttpListener(ConnectorContext &context, const Charset &charset,
-                           BinaryMimeTypes binaryTypes)
-    : HttpSource(context), m_charset(charset),
+HttpListener::HttpListener(ConnectorContext &context, const TextEncoding &encoding,
+                           RequestEncoding requestEncoding, BinaryMimeTypes binaryTypes)
+    : HttpSource(context), m_encoding(encoding), m_requestEncoding(std::move(requestEncoding)),
       m_contextPath(normalizedContextPath(properties().value("contextPath"))),
       m_wrapsInXml(properties().flag("xmlBody", false)),
       m_content{std::move(binaryTypes), properties().flag("parseMultipart", true),
                 properties().flag("includeMetadata", false)},
-      m_replies(context, charset)
+      m_replies(context, encoding)
 {}
 
 HttpListener::~HttpListener()
@@ -260,7 +248,7 @@ HttpListener::~HttpListener()
 
 Result<void> HttpListener::start()
 {
-    ASSIGN_OR_RETURN(StaticResources resources, StaticResources::load(context(), m_charset));
+    ASSIGN_OR_RETURN(StaticResources resources, StaticResources::load(context(), m_encoding));
     m_resources = std::move(resources);
     return HttpSource::start();
 }
@@ -309,9 +297,14 @@ Result<RawMessage, HttpRefusal> HttpListener::toMessage(HttpExchange &exchange,
         message.form = ContentForm::Binary;
         return message;
     }
-    const Result<QByteArray> text = m_wrapsInXml
-        ? requestXml(request, parameters, body, m_content, exchange.memory())
-        : requestTextToUtf8(body, type);
+    if (!m_wrapsInXml) {
+        message.content = body;
+        if (context().splitting() == Splitting::Off) // A batch is decoded while it is split.
+            decodeMessage(message, m_requestEncoding.ofBody(type, body));
+        return message;
+    }
+    const Result<QByteArray> text = requestXml(request, parameters, body, m_content,
+                                               m_requestEncoding, exchange.memory());
     if (!text)
         return text.error().code == ErrorCode::Invalid ? HttpRefusal(400, text.error())
                                                        : HttpRefusal::forMemory(text.error());
@@ -335,15 +328,6 @@ void HttpListener::receive(HttpExchange &exchange, const HttpHeaders &parameters
         !reserved)
         return exchange.refuse(HttpRefusal::forMemory(reserved.error()));
     message->sourceMap = std::move(sourceMap);
-    static const Charset latin1 = Charset::named(u"ISO-8859-1"_s).value();
-    std::optional<Charset> charset;
-    if (message->form != ContentForm::Binary)
-        charset = HttpContentType::of(request.headers)
-                      .charset(message->content == *body ? Charset() : latin1);
-    // If MSH-18 names UTF-8, there is a warning already.
-    if (!m_content.binaryTypes.contains(HttpContentType::of(request.headers).mimeType)
-        && isUndeclaredUtf8(request, *body) && decodingWarnings(message->content, latin1).isEmpty())
-        message->warnings += diagnostic("undeclared-utf8"_code);
 
     const WaitingSender sender([&exchange] { return exchange.hasClientClosed(); });
     const auto answer = [&](const DispatchResult &result) {
@@ -351,13 +335,21 @@ void HttpListener::receive(HttpExchange &exchange, const HttpHeaders &parameters
             sender.warnIfGone(result);
         deliver(exchange, result);
     };
-    auto unanswered = dispatchDecoded(context(), std::move(*message), charset, {answer});
+    const bool isBatch = context().splitting() != Splitting::Off;
+    MemorySource bytes(isBatch ? std::exchange(message->content, {}) : QByteArray());
+    DecodedBatch batch(bytes,
+                       isBatch
+                           ? m_requestEncoding.ofBody(HttpContentType::of(request.headers), *body)
+                           : TextEncoding());
+    auto unanswered = isBatch ? dispatchBatchOrReply(context(), std::move(*message), batch,
+                                                     {.earlyReply = {answer}, .decoding = &batch})
+                              : context().dispatchOrReply(std::move(*message), {answer});
     if (!unanswered)
         return;
     Result<DispatchResult> &result = *unanswered;
     if (!result)
         return exchange.refuse(notAccepted(result.error()));
-    if (context().splitting() != Splitting::Off && result->messageId == 0 && !body->isEmpty())
+    if (isBatch && result->messageId == 0 && !body->isEmpty())
         return exchange.refuse({400, {ErrorCode::Invalid, u"the batch contains no message"_s}});
     result->permit.release(); // A client that reads slowly must not hold up the others.
     answer(*result);

@@ -17,7 +17,8 @@ public:
     /// Returns the descriptor to register this connector with.
     static ConnectorType descriptor();
 
-    HttpListener(ConnectorContext &context, const Charset &charset, BinaryMimeTypes binaryTypes);
+    HttpListener(ConnectorContext &context, const TextEncoding &encoding,
+                 RequestEncoding requestEncoding, BinaryMimeTypes binaryTypes);
     ~HttpListener() override;
 
     Result<void> start() override;
@@ -31,7 +32,8 @@ private:
     void receive(HttpExchange &exchange, const HttpHeaders &parameters, ValueMap sourceMap);
     void deliver(HttpExchange &exchange, const DispatchResult &result);
 
-    const Charset m_charset;
+    const TextEncoding m_encoding;
+    const RequestEncoding m_requestEncoding;
     const QByteArray m_contextPath;
     const bool m_wrapsInXml;
     const HttpXmlOptions m_content;

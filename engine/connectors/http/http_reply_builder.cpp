@@ -25,8 +25,8 @@ int replyStatusCode(QByteArray configured, const std::optional<Response> &respon
 
 } // namespace
 
-HttpReplyBuilder::HttpReplyBuilder(const ConnectorContext &context, const Charset &charset)
-    : m_context(context), m_charset(charset), m_charsetName(charset.name())
+HttpReplyBuilder::HttpReplyBuilder(const ConnectorContext &context, const TextEncoding &encoding)
+    : m_context(context), m_encoding(encoding)
 {
     const PropertyTree &properties = context.config().properties;
     m_statusCode = TemplateText(properties.value("responseStatusCode"));
@@ -79,11 +79,11 @@ Result<HttpReply> HttpReplyBuilder::build(const DispatchResult &result) const
         reply.body = *bytes;
     } else {
         const HttpContentType type = HttpContentType::parse(typeText);
+        const EncodedText encoded(text, m_encoding.withContentType(type.charsetName()));
         if (!type.parameters.contains("charset"))
-            typeText += "; charset=" + m_charsetName;
-        const EncodedText encoded(text, type.charset(m_charset));
-        if (encoded.warning && result.warn)
-            result.warn(*encoded.warning);
+            typeText += "; charset=" + encoded.charset.name();
+        if (const auto warning = encoded.replyWarning(); warning && result.warn)
+            result.warn(*warning);
         reply.body = encoded.bytes;
         // Headers copied from another response may describe a compression that has been undone.
         removeHeader(reply.headers, "Content-Encoding");

@@ -11,15 +11,14 @@ class HttpReplyBuilder
 {
 public:
     /// Reads the response settings of `context`, which must outlive this object.
-    HttpReplyBuilder(const ConnectorContext &context, const Charset &charset);
+    HttpReplyBuilder(const ConnectorContext &context, const TextEncoding &encoding);
 
     /// Fails with Invalid if the status is out of range or a binary response is not Base64.
     Result<HttpReply> build(const DispatchResult &result) const;
 
 private:
     const ConnectorContext &m_context;
-    const Charset m_charset;
-    const QByteArray m_charsetName;
+    const TextEncoding m_encoding;
     TemplateText m_statusCode;
     TemplateText m_contentType;
     std::vector<std::pair<TemplateText, TemplateText>> m_headers;

@@ -31,13 +31,13 @@ HttpAuthentication authenticationOf(const PropertyTree &properties)
         : HttpAuthentication::Basic;
 }
 
-// Like encodedForm(), but warns of replaced characters. Fails as OutgoingMessage::encode() does.
+// Like encodedForm(), but fails as OutgoingMessage::encode() does.
 Result<QByteArray> checkedForm(const OutgoingMessage &message, const HttpHeaders &parameters,
-                               const Charset &charset)
+                               const TextEncoding &encoding)
 {
     for (const auto &[name, value] : parameters)
-        RETURN_IF_ERROR(message.encode(name + '=' + value, charset));
-    return encodedForm(parameters, charset);
+        RETURN_IF_ERROR(message.encode(name + '=' + value, encoding));
+    return encodedForm(parameters, encoding.charsetToWrite({}).value_or(Charset()));
 }
 
 QByteArray httpMethodOf(const PropertyTree &properties)
@@ -64,7 +64,7 @@ bool sendsForm(const PropertyTree &properties)
 
 // Sets the body and Content-Type if the method has a body. Fails with Invalid.
 Result<void> addBody(HttpRequest &request, const OutgoingMessage &message,
-                     const HttpHeaders &parameters, const Charset &charset,
+                     const HttpHeaders &parameters, const TextEncoding &encoding,
                      const QByteArray &charsetName)
 {
     QByteArray contentType = message.value("contentType").trimmed();
@@ -72,14 +72,17 @@ Result<void> addBody(HttpRequest &request, const OutgoingMessage &message,
         contentType = "text/plain";
     const HttpContentType type = HttpContentType::parse(contentType);
     const bool isBinary = message.properties->flag("dataTypeBinary", false);
-    const Charset textCharset = type.charset(charset);
-    if (!isBinary && !charsetName.isEmpty() && !type.parameters.contains("charset"))
-        contentType += "; charset=" + charsetName;
-
+    const TextEncoding textEncoding = encoding.withContentType(type.charsetName());
     const bool isMultipart = sendsMultipart(*message.properties);
     const bool isForm = sendsForm(*message.properties);
     const QByteArray text = message.value("content");
-    ASSIGN_OR_RETURN(const QByteArray form, checkedForm(message, parameters, textCharset));
+    if (!isBinary && !charsetName.isEmpty() && !type.parameters.contains("charset")) {
+        const QByteArray declaring = isForm && !parameters.empty() ? QByteArray() : text;
+        contentType += "; charset="
+            + (encoding.asksContent() ? encoding.nameFor(declaring) : charsetName);
+    }
+
+    ASSIGN_OR_RETURN(const QByteArray form, checkedForm(message, parameters, textEncoding));
     if (isForm && !parameters.empty()) { // Without parameters, the content is the form.
         request.body = form;
     } else if (isBinary) {
@@ -87,7 +90,7 @@ Result<void> addBody(HttpRequest &request, const OutgoingMessage &message,
         if (!request.body)
             return Error{ErrorCode::Invalid, u"the content is not base64"_s};
     } else {
-        ASSIGN_OR_RETURN(const QByteArray encoded, message.encode(text, textCharset));
+        ASSIGN_OR_RETURN(const QByteArray encoded, message.encode(text, textEncoding));
         request.body = encoded;
     }
     if (!isForm)
@@ -106,8 +109,8 @@ Result<void> addBody(HttpRequest &request, const OutgoingMessage &message,
         request.body = body;
         contentType = "multipart/form-data; boundary=" + id;
     }
-    const QByteArray encoding = headerValue(request.headers, "Content-Encoding").toLower();
-    if (encoding == "gzip" || encoding == "x-gzip")
+    const QByteArray coding = headerValue(request.headers, "Content-Encoding").toLower();
+    if (coding == "gzip" || coding == "x-gzip")
         request.body = deflateBytes(*request.body, DeflateFormat::Gzip);
     removeHeader(request.headers, "Content-Type");
     request.headers.emplace_back("Content-Type", contentType);
@@ -129,15 +132,13 @@ bool sendsContentAsForm(const PropertyTree &properties)
         && !properties.trimmed("content").isEmpty();
 }
 
-Result<std::optional<Charset>> httpCharset(const PropertyTree &properties)
+Result<std::optional<TextEncoding>> httpCharset(const PropertyTree &properties)
 {
-    const QString name = properties.trimmed("charset", u"UTF-8"_s);
-    if (name.compare(QLatin1String("NONE"), Qt::CaseInsensitive) == 0)
-        return std::optional<Charset>();
-    Result<Charset> charset = Charset::named(name);
-    if (!charset)
-        return Error{ErrorCode::Invalid, u"charset: unknown character set \"%1\""_s.arg(name)};
-    return std::optional(std::move(*charset));
+    if (properties.trimmed("charset").compare(QLatin1String("NONE"), Qt::CaseInsensitive) == 0)
+        return std::optional<TextEncoding>();
+    ASSIGN_OR_RETURN(const TextEncoding encoding,
+                     TextEncoding::from(properties, "charset", "UTF-8"));
+    return std::optional(encoding);
 }
 
 Result<HttpRequest> buildHttpRequest(const ConnectorContext &context,
@@ -176,8 +177,8 @@ Result<HttpRequest> buildHttpRequest(const OutgoingMessage &message, HttpHeaders
         request.proxy = properties.trimmed("proxyAddress").toUtf8() + ':'
             + properties.trimmed("proxyPort").toUtf8();
 
-    ASSIGN_OR_RETURN(const std::optional<Charset> charset, httpCharset(properties));
-    const Charset textCharset = charset ? *charset : Charset::named(u"ISO-8859-1"_s).value();
+    ASSIGN_OR_RETURN(const std::optional<TextEncoding> charset, httpCharset(properties));
+    const TextEncoding textEncoding = charset ? *charset : Charset::named(u"ISO-8859-1"_s).value();
     QByteArray charsetName = charset ? properties.trimmed("charset", u"UTF-8"_s).toLatin1()
                                      : QByteArray();
     if (charsetName == "DEFAULT_ENCODING")
@@ -192,9 +193,9 @@ Result<HttpRequest> buildHttpRequest(const OutgoingMessage &message, HttpHeaders
     if (!hasHeader(request.headers, "User-Agent"))
         request.headers.emplace_back("User-Agent", "Millrace");
     if (methodHasBody(request.method)) {
-        RETURN_IF_ERROR(addBody(request, message, parameters, textCharset, charsetName));
+        RETURN_IF_ERROR(addBody(request, message, parameters, textEncoding, charsetName));
     } else {
-        ASSIGN_OR_RETURN(const QByteArray form, checkedForm(message, parameters, textCharset));
+        ASSIGN_OR_RETURN(const QByteArray form, checkedForm(message, parameters, textEncoding));
         request.url = withQuery(request.url, form);
     }
     return request;

@@ -28,6 +28,6 @@ bool sendsContentAsForm(const PropertyTree &properties);
 
 /// Returns the configured charset, or nothing for NONE, which means ISO-8859-1 for requests and
 /// UTF-8 for responses. Fails with Invalid for an unknown name.
-Result<std::optional<Charset>> httpCharset(const PropertyTree &properties);
+Result<std::optional<TextEncoding>> httpCharset(const PropertyTree &properties);
 
 } // namespace millrace

@@ -2,7 +2,6 @@
 #include "engine/connectors/http/http_sender.h"
 
 #include "engine/base/literals.h"
-#include "engine/channel/spi/decoded_text.h"
 #include "engine/connectors/gateway_response.h"
 #include "engine/connectors/http/http_oauth.h"
 #include "engine/connectors/http/http_request_builder.h"
@@ -636,9 +635,8 @@ Response HttpSender::responseOf(const HttpResponse &answer, const OutgoingMessag
     const PropertyTree &properties = *message.properties;
     setResponseVariables(answer, message.message->connectorMap);
 
-    const Result<std::optional<Charset>> configured = httpCharset(properties);
-    const Charset defaultValue = configured && *configured ? **configured
-                                                           : Charset::named({}).value();
+    const Result<std::optional<TextEncoding>> configured = httpCharset(properties);
+    const TextEncoding defaultValue = configured && *configured ? **configured : TextEncoding();
     const Result<BinaryMimeTypes> binary = binaryMimeTypes(properties);
     const HttpContentType type = HttpContentType::of(answer.headers);
     Response response;
@@ -651,10 +649,10 @@ Response HttpSender::responseOf(const HttpResponse &answer, const OutgoingMessag
     } else if (binary && binary->contains(type.mimeType)) {
         response.message = mimeBase64(answer.body);
     } else {
-        const Charset charset = type.charset(defaultValue);
-        response.message = charset.toUtf8(answer.body);
-        for (const Diagnostic &warning : decodingWarnings(response.message, charset))
-            message.message->addWarning(warning);
+        const TextEncoding encoding = defaultValue.withContentType(type.charsetName());
+        response.message = encoding.decode(answer.body);
+        if (const std::optional<Diagnostic> warning = encoding.mismatchWith(response.message))
+            message.message->addWarning(*warning);
     }
     if (properties.flag("destinationConnectorProperties/validateResponse", false))
         response.check = ResponseCheck::Validate;

@@ -44,25 +44,23 @@ qsizetype escapedContentSize(const QByteArray &text)
     return size;
 }
 
-// Browsers and curl send the fields of a form in UTF-8 without saying so (RFC 7578, 5.1). That does
-// not hold for an uploaded file, whose bytes a script may recover from ISO-8859-1.
-Result<QByteArray> decodeRequestPart(const QByteArray &body, const HttpHeaders &headers)
+// An uploaded file is no field: a script may recover its bytes from ISO-8859-1.
+QByteArray decodeRequestPart(const RequestEncoding &encoding, const QByteArray &body,
+                             const HttpHeaders &headers)
 {
     const HttpContentType type = HttpContentType::of(headers);
     const auto disposition = HttpContentType::parse(headerValue(headers, "Content-Disposition"));
     const bool isField = disposition.mimeType == "form-data"
         && !disposition.parameters.contains("filename")
         && !disposition.parameters.contains("filename*");
-    if (isField && !type.parameters.contains("charset") && body.isValidUtf8())
-        return body;
-    return requestTextToUtf8(body, type);
+    return (isField ? encoding.ofFormField(type) : encoding.ofBody(type, body)).decode(body);
 }
 
 // Writes a document with four spaces of indentation per level.
 class HttpXmlWriter
 {
 public:
-    using Decoder = std::function<Result<QByteArray>(const QByteArray &, const HttpHeaders &)>;
+    using Decoder = std::function<QByteArray(const QByteArray &, const HttpHeaders &)>;
 
     // The reservation in `memory`, which may be null, stays at least that for `bodyBytes`.
     HttpXmlWriter(const HttpXmlOptions &options, Decoder decode,
@@ -102,7 +100,7 @@ public:
             return leaf(name, {});
         open(name);
         for (const auto &[key, value] : pairs)
-            leaf(elementName(key), headerTextToUtf8(value));
+            leaf(elementName(key), value);
         close();
     }
 
@@ -116,8 +114,7 @@ public:
             leaf(name, mimeBase64(body), R"( encoding="Base64" multipart="no")");
             return {};
         }
-        ASSIGN_OR_RETURN(const QByteArray text, m_decode(body, headers));
-        leaf(name, text, R"( multipart="no")");
+        leaf(name, m_decode(body, headers), R"( multipart="no")");
         return {};
     }
 
@@ -137,7 +134,7 @@ private:
             return Error{ErrorCode::Invalid, u"the multipart body has too many parts or levels"_s};
         open(name, " boundary=\"" + xmlAttributeEscaper.escaped(boundary) + "\" multipart=\"yes\"");
         if (!parsed.preamble.trimmed().isEmpty())
-            leaf("Preamble", headerTextToUtf8(parsed.preamble.replace("\r\n", "\n")));
+            leaf("Preamble", parsed.preamble.replace("\r\n", "\n"));
         for (const MimePart &part : parsed.parts) {
             open("Part");
             table("Headers", part.headers);
@@ -162,9 +159,10 @@ private:
 
 Result<QByteArray> requestXml(const HttpRequestHead &request, const HttpHeaders &parameters,
                               const QByteArray &body, const HttpXmlOptions &options,
-                              MemoryReservation &memory)
+                              const RequestEncoding &encoding, MemoryReservation &memory)
 {
-    HttpXmlWriter writer(options, decodeRequestPart, &memory, body.size());
+    HttpXmlWriter writer(options, std::bind_front(decodeRequestPart, std::cref(encoding)), &memory,
+                         body.size());
     writer.open("HttpRequest");
     if (options.includesMetadata) {
         writer.leaf("RemoteAddress", request.peer.host.toUtf8());
@@ -182,20 +180,21 @@ Result<QByteArray> requestXml(const HttpRequestHead &request, const HttpHeaders 
     return writer.xml();
 }
 
-QByteArray responseXml(const HttpResponse &response, const Charset &charset, HttpXmlOptions options)
+QByteArray responseXml(const HttpResponse &response, const TextEncoding &encoding,
+                       HttpXmlOptions options)
 {
-    HttpXmlWriter writer(options, [&charset](const QByteArray &body, const HttpHeaders &headers) {
-        return Result<QByteArray>(HttpContentType::of(headers).charset(charset).toUtf8(body));
+    HttpXmlWriter writer(options, [&encoding](const QByteArray &body, const HttpHeaders &headers) {
+        return encoding.withContentType(HttpContentType::of(headers).charsetName()).decode(body);
     });
 
     writer.open("HttpResponse");
     if (options.includesMetadata) {
-        writer.leaf("Status", headerTextToUtf8(response.statusLine));
+        writer.leaf("Status", response.statusLine);
         writer.open("Header");
         for (const auto &[name, value] : response.headers) {
             writer.open("Field");
-            writer.leaf("Name", headerTextToUtf8(name));
-            writer.leaf("Value", headerTextToUtf8(value));
+            writer.leaf("Name", name);
+            writer.leaf("Value", value);
             writer.close();
         }
         writer.close();
@@ -204,7 +203,7 @@ QByteArray responseXml(const HttpResponse &response, const Charset &charset, Htt
     if (!writer.content("Body", response.headers, response.body)) {
         // The server has accepted the message, so failing would only send it again.
         options.parsesMultipart = false;
-        return responseXml(response, charset, options);
+        return responseXml(response, encoding, options);
     }
 
     writer.close();

@@ -5,6 +5,7 @@
 /// Writes OIE's XML forms of HTTP requests and responses. The functions can be called from any
 /// thread.
 
+#include "engine/connectors/http/request_encoding.h"
 #include "engine/net/http_content.h"
 #include "engine/net/http_exchange.h"
 
@@ -19,15 +20,15 @@ struct HttpXmlOptions
 };
 
 /// Returns an `<HttpRequest>` document. Characters that XML forbids in the name of a parameter or
-/// header become "_". Fails with Invalid for a malformed multipart body or an unknown charset,
-/// or with the error of `memory`, in which it reserves the document before writing it.
+/// header become "_". Fails with Invalid for a malformed multipart body, or
+/// with the error of `memory`, in which it reserves the document before writing it.
 Result<QByteArray> requestXml(const HttpRequestHead &request, const HttpHeaders &parameters,
                               const QByteArray &body, const HttpXmlOptions &options,
-                              MemoryReservation &memory);
+                              const RequestEncoding &encoding, MemoryReservation &memory);
 
-/// Returns an `<HttpResponse>` document. `charset` applies to text that declares none. A malformed
+/// Returns an `<HttpResponse>` document. `encoding` applies to text that declares none. A malformed
 /// multipart body is included unparsed.
-QByteArray responseXml(const HttpResponse &response, const Charset &charset,
+QByteArray responseXml(const HttpResponse &response, const TextEncoding &encoding,
                        HttpXmlOptions options);
 
 } // namespace millrace

@@ -61,9 +61,9 @@ std::vector<PropertyTree> configuredResources(const PropertyTree &properties)
 } // namespace
 
 Result<StaticResources> StaticResources::load(const ConnectorContext &context,
-                                              const Charset &charset)
+                                              const TextEncoding &encoding)
 {
-    StaticResources all(context, charset);
+    StaticResources all(context, encoding);
     for (const PropertyTree &item : configuredResources(context.config().properties)) {
         ASSIGN_OR_RETURN(const QByteArray rendered,
                          context.render(TemplateText::literalIfInvalid(item.value("contextPath")),
@@ -149,9 +149,12 @@ Result<bool> StaticResources::send(HttpExchange &exchange, const Resource &resou
         return type ? value.error() : type.error();
     HttpReply reply;
     reply.headers.emplace_back("Content-Type",
-                               type->isEmpty() ? "text/plain; charset=" + m_charset.name() : *type);
+                               type->isEmpty() ? "text/plain; charset="
+                                       + m_encoding.nameFor(isCustom ? *value : QByteArray())
+                                               : *type);
     if (isCustom) {
-        const EncodedText encoded(*value, HttpContentType::parse(*type).charset(m_charset));
+        const EncodedText encoded(
+            *value, m_encoding.withContentType(HttpContentType::parse(*type).charsetName()));
         if (encoded.warning) // There is no message to store it with.
             Log::warning("connector", encoded.warning->text(),
                          {{"channel", m_context->channelName()}});

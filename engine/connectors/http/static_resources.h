@@ -14,7 +14,8 @@ class StaticResources
 public:
     /// Reads `<staticResources>` and resolves the variables in their paths. `context` must be
     /// starting, and must outlive the result. Fails with Invalid.
-    static Result<StaticResources> load(const ConnectorContext &context, const Charset &charset);
+    static Result<StaticResources> load(const ConnectorContext &context,
+                                        const TextEncoding &encoding);
     /// Returns the folders from which the settings in `properties` serve files.
     static std::vector<ExternalResource> folders(const PropertyTree &properties);
 
@@ -33,14 +34,14 @@ private:
         TemplateText contentType;
     };
 
-    StaticResources(const ConnectorContext &context, const Charset &charset)
-        : m_context(&context), m_charset(charset)
+    StaticResources(const ConnectorContext &context, const TextEncoding &encoding)
+        : m_context(&context), m_encoding(encoding)
     {}
     Result<bool> send(HttpExchange &exchange, const Resource &resource, const QByteArray &fileName,
                       const ValueMap &sourceMap) const;
 
     const ConnectorContext *m_context;
-    Charset m_charset;
+    TextEncoding m_encoding;
     std::vector<Resource> m_resources; ///< The most specific path first.
 };
 

@@ -98,8 +98,8 @@ class KafkaListener final : public RetryingSource
 {
 public:
     KafkaListener(ConnectorContext &context, kafka::Subscription subscription,
-                  std::optional<Charset> charset)
-        : RetryingSource(context), m_charset(std::move(charset)),
+                  std::optional<TextEncoding> encoding)
+        : RetryingSource(context), m_encoding(std::move(encoding)),
           m_waitsForDelivery(properties().flag("waitForDelivery", true)),
           m_subscription(std::move(subscription))
     {}
@@ -211,7 +211,7 @@ private:
             return dispatched;
 
         RawMessage failed = envelopeOf(record);
-        failed.content = decoded(record.value).value_or(record.value);
+        failed.content = m_encoding ? m_encoding->decode(record.value) : record.value;
         // Some storage modes keep neither the value nor the source map.
         failed.error = u"%1\nThe record has %2."_s.arg(dispatched.error().message,
                                                        record.position.text());
@@ -224,20 +224,14 @@ private:
             return Error{ErrorCode::Invalid, u"The record is empty."_s};
         if (record.hasUnreadableHeaders)
             return Error{ErrorCode::Invalid, u"The record's headers cannot be read."_s};
-        const std::optional<QByteArray> content = decoded(record.value);
-        if (!content) {
-            return Error{
-                ErrorCode::Invalid,
-                u"The record is not valid %1 text."_s.arg(QString::fromLatin1(m_charset->name()))};
-        }
 
         RawMessage raw = envelopeOf(record);
         if (context().splitting() != Splitting::Off)
-            return dispatchBatch(std::move(raw), *content);
+            return dispatchBatch(std::move(raw), record.value);
 
-        raw.content = *content;
-        if (m_charset)
-            raw.warnings = decodingWarnings(raw.content, *m_charset);
+        raw.content = record.value;
+        if (m_encoding)
+            decodeMessage(raw, *m_encoding);
         ASSIGN_OR_RETURN(const DispatchResult result, context().dispatch(std::move(raw)));
         if (result.response && result.notDelivered)
             result.notDelivered(); // Store the response; there is no peer to send it to.
@@ -246,9 +240,11 @@ private:
 
     Result<void> dispatchBatch(RawMessage envelope, const QByteArray &content)
     {
-        MemorySource batch(content);
-        const Result<DispatchResult> result = context().dispatchStream(std::move(envelope), batch,
-                                                                       {.charset = m_charset});
+        MemorySource bytes(content);
+        DecodedBatch text(bytes, m_encoding.value_or(TextEncoding()));
+        const Result<DispatchResult> result = m_encoding
+            ? context().dispatchStream(std::move(envelope), text, {.decoding = &text})
+            : context().dispatchStream(std::move(envelope), bytes, {});
         if (!result) {
             return Error{
                 result.error().code,
@@ -263,21 +259,11 @@ private:
     RawMessage envelopeOf(const kafka::Record &record) const
     {
         RawMessage raw;
-        raw.form = m_charset ? ContentForm::Text : ContentForm::Binary;
+        raw.form = m_encoding ? ContentForm::Text : ContentForm::Binary;
         raw.sourceMap = kafkaSourceMap(record);
         raw.outputDurability = Durability::Durable;
         raw.duringOutage = DuringOutage::Wait;
         return raw;
-    }
-
-    // Returns nothing for text that is not valid.
-    std::optional<QByteArray> decoded(const QByteArray &value) const
-    {
-        if (!m_charset)
-            return value;
-        CharsetDecoder decoder(*m_charset);
-        const QByteArray text = decoder.decode(value, CharsetDecoder::Chunk::Last);
-        return decoder.hasError() ? std::nullopt : std::optional(text);
     }
 
     // Each gap is stored as a failed message first, so that it stays visible until it is resolved.
@@ -366,7 +352,7 @@ private:
         context().reportSourceError(text);
     }
 
-    const std::optional<Charset> m_charset; // Not set for binary values.
+    const std::optional<TextEncoding> m_encoding; // Not set for binary values.
     const bool m_waitsForDelivery;
     // While the thread runs, only it uses these.
     kafka::Subscription m_subscription;
@@ -394,12 +380,12 @@ Result<std::unique_ptr<SourceConnector>> createKafkaListener(ConnectorContext &c
         subscription.start = kafka::Subscription::Start::Newest;
     subscription.memberName = "millrace-" + QUuid::createUuid().toByteArray(QUuid::Id128).left(8);
 
-    std::optional<Charset> charset;
+    std::optional<TextEncoding> encoding;
     if (!properties.flag("binary", false)) {
-        ASSIGN_OR_RETURN(charset, Charset::named(properties.string("charsetEncoding")));
+        ASSIGN_OR_RETURN(encoding, TextEncoding::from(properties));
     }
     return std::unique_ptr<SourceConnector>(
-        std::make_unique<KafkaListener>(context, subscription, charset));
+        std::make_unique<KafkaListener>(context, subscription, encoding));
 }
 
 } // namespace

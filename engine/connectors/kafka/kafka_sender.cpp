@@ -76,8 +76,8 @@ QByteArray kafkaReceipt(const kafka::Position &position)
 class KafkaSender final : public DestinationConnector
 {
 public:
-    KafkaSender(ConnectorContext &context, std::chrono::milliseconds timeout, Charset charset)
-        : DestinationConnector(context), m_timeout(timeout), m_charset(std::move(charset))
+    KafkaSender(ConnectorContext &context, std::chrono::milliseconds timeout, TextEncoding encoding)
+        : DestinationConnector(context), m_timeout(timeout), m_encoding(std::move(encoding))
     {}
 
     Result<void> start() override
@@ -135,7 +135,7 @@ private:
         const ContentForm form = message.properties->flag("binary", false) ? ContentForm::Binary
                                                                            : ContentForm::Text;
         ASSIGN_OR_RETURN(record.value,
-                         templateBytes(message, message.value("template"), form, m_charset));
+                         templateBytes(message, message.value("template"), form, m_encoding));
         return record;
     }
 
@@ -165,7 +165,7 @@ private:
     }
 
     const std::chrono::milliseconds m_timeout;
-    const Charset m_charset;
+    const TextEncoding m_encoding;
     kafka::ClientSettings m_settings; // Constant while started.
     std::mutex m_mutex;
     std::vector<std::unique_ptr<kafka::Producer>> m_idle; // Guarded by m_mutex.
@@ -180,9 +180,9 @@ Result<std::unique_ptr<DestinationConnector>> createKafkaSender(ConnectorContext
         RETURN_IF_ERROR(kafka::checkTopicName(u"topic"_s, topic));
     ASSIGN_OR_RETURN(const qint64 timeout,
                      readNumber(properties, "sendTimeout", 30000, 1, longestKafkaTimeout));
-    ASSIGN_OR_RETURN(const Charset charset, Charset::named(properties.string("charsetEncoding")));
+    ASSIGN_OR_RETURN(const TextEncoding encoding, TextEncoding::from(properties));
     return std::unique_ptr<DestinationConnector>(
-        std::make_unique<KafkaSender>(context, std::chrono::milliseconds(timeout), charset));
+        std::make_unique<KafkaSender>(context, std::chrono::milliseconds(timeout), encoding));
 }
 
 } // namespace

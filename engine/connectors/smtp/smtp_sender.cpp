@@ -447,9 +447,9 @@ ConnectorType SmtpSender::descriptor()
     type.getsReplyContent = [](const PropertyTree &) { return true; };
     type.createDestination =
         [](ConnectorContext &context) -> Result<std::unique_ptr<DestinationConnector>> {
-        const auto charset = Charset::named(context.config().properties.string("charsetEncoding"));
-        if (!charset)
-            return charset.error();
+        const auto encoding = TextEncoding::from(context.config().properties);
+        if (!encoding)
+            return encoding.error();
         return std::unique_ptr<DestinationConnector>(std::make_unique<SmtpSender>(context));
     };
 
@@ -508,11 +508,11 @@ Response SmtpSender::send(const OutgoingMessage &message, std::stop_token stop)
 Result<Mail> SmtpSender::mailOf(const OutgoingMessage &message) const
 {
     const PropertyTree &settings = *message.properties;
-    ASSIGN_OR_RETURN(const Charset charset, Charset::named(settings.string("charsetEncoding")));
-    ASSIGN_OR_RETURN(std::vector<MailPart> attachments, attachmentsOf(message, charset));
+    ASSIGN_OR_RETURN(const TextEncoding encoding, TextEncoding::from(settings));
+    ASSIGN_OR_RETURN(std::vector<MailPart> attachments, attachmentsOf(message, encoding));
     const QByteArray type = settings.flag("html", false) ? "text/html" : "text/plain";
-    ASSIGN_OR_RETURN(const QByteArray body,
-                     message.encode(withMailLineBreaks(settings.value("body")), charset));
+    const QByteArray text = withMailLineBreaks(settings.value("body"));
+    ASSIGN_OR_RETURN(const QByteArray body, message.encode(text, encoding));
     ASSIGN_OR_RETURN(
         const HttpHeaders headers,
         nameValues(context(), message, {"headers", "isUseHeadersVariable", "headersVariable"}));
@@ -523,12 +523,12 @@ Result<Mail> SmtpSender::mailOf(const OutgoingMessage &message) const
                 .replyTo = settings.string("replyTo"),
                 .subject = settings.string("subject"),
                 .headers = headers,
-                .body = {body, type + "; charset=" + charset.name()},
+                .body = {body, type + "; charset=" + encoding.nameFor(text)},
                 .attachments = std::move(attachments)};
 }
 
 Result<std::vector<MailPart>> SmtpSender::attachmentsOf(const OutgoingMessage &message,
-                                                        const Charset &charset) const
+                                                        const TextEncoding &encoding) const
 {
     ASSIGN_OR_RETURN(const std::vector<AttachmentEntry> entries,
                      mailAttachmentEntries(context(), message));
@@ -540,12 +540,13 @@ Result<std::vector<MailPart>> SmtpSender::attachmentsOf(const OutgoingMessage &m
                                                         : QByteArray("text/plain");
         const HttpContentType type = HttpContentType::parse(part.contentType);
         if (type.mimeType.startsWith("text/") || type.mimeType == "application/xml") {
-            ASSIGN_OR_RETURN(const QByteArray encoded,
-                             message.encode(entry.content, type.charset(charset)));
+            ASSIGN_OR_RETURN(
+                const QByteArray encoded,
+                message.encode(entry.content, encoding.withContentType(type.charsetName())));
             part.content = encoded;
-            const QString declared = QString::fromLatin1(type.parameters.value("charset"));
+            const QString declared = QString::fromLatin1(type.charsetName());
             if (declared.isEmpty())
-                part.contentType += "; charset=" + charset.name();
+                part.contentType += "; charset=" + encoding.nameFor(entry.content);
             else if (!Charset::find(declared))
                 return Error{ErrorCode::Invalid,
                              u"attachment %1 has an unknown character set"_s.arg(parts.size())};

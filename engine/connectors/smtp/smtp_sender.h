@@ -26,7 +26,7 @@ public:
 private:
     Result<Mail> mailOf(const OutgoingMessage &message) const;
     Result<std::vector<MailPart>> attachmentsOf(const OutgoingMessage &message,
-                                                const Charset &charset) const;
+                                                const TextEncoding &encoding) const;
     Response failure(MessageStatus status, SendResult result, const Error &error);
 
     SharedTls m_tls; ///< Constant while started.

@@ -5,7 +5,6 @@
 #include "engine/base/log.h"
 #include "engine/base/thread_name.h"
 #include "engine/channel/spi/decoded_text.h"
-#include "engine/channel/spi/encoded_text.h"
 #include "engine/connectors/base64_text.h"
 #include "engine/connectors/shared_properties.h"
 #include "engine/connectors/tcp/frame_source.h"
@@ -278,11 +277,11 @@ Result<std::unique_ptr<SourceConnector>> TcpListener::create(ConnectorContext &c
         return Error{ErrorCode::Invalid,
                      u"dataTypeBinary is true, but only text can be split into "
                      "messages (processBatch is true)"_s};
-    Result<Charset> charset = Charset::named(properties.string("charsetEncoding"));
-    if (!charset)
-        return charset.error();
+    Result<TextEncoding> encoding = TextEncoding::from(properties);
+    if (!encoding)
+        return encoding.error();
     return std::unique_ptr<SourceConnector>(std::make_unique<TcpListener>(
-        context, std::move(settings).value(), std::move(charset).value()));
+        context, std::move(settings).value(), std::move(encoding).value()));
 }
 
 // The state of one connection, owned by its receiving thread.
@@ -358,8 +357,9 @@ public:
     qsizetype lastReceived = 0; // Bytes.
 };
 
-TcpListener::TcpListener(ConnectorContext &context, TcpListenerSettings settings, Charset charset)
-    : RetryingSource(context), m_settings(std::move(settings)), m_charset(std::move(charset))
+TcpListener::TcpListener(ConnectorContext &context, TcpListenerSettings settings,
+                         TextEncoding encoding)
+    : RetryingSource(context), m_settings(std::move(settings)), m_encoding(std::move(encoding))
 {}
 
 TcpListener::~TcpListener()
@@ -609,21 +609,31 @@ TcpListener::Next TcpListener::handleFrame(Connection &connection, QByteArray co
     connection.expectReply();
     RawMessage message = envelope(connection);
     connection.reserved = connection.memory.admit(content.size());
-    std::optional<Charset> charset;
-    if (connection.reserved && message.form != ContentForm::Binary) {
-        content = m_charset.toUtf8(content);
-        charset = m_charset;
-        connection.reserved = connection.memory.admit(content.size());
-    }
-
     if (!connection.reserved)
         return Next::Close;
+    const bool isText = message.form != ContentForm::Binary;
+    const bool isTextBatch = isText && context().splitting() != Splitting::Off;
+    const TextEncoding replyEncoding = m_encoding.forAnswerTo(content);
+    MemorySource bytes(isTextBatch ? std::exchange(content, {}) : QByteArray());
     message.content = std::move(content);
+    if (isText && !isTextBatch) {
+        decodeMessage(message, m_encoding);
+        connection.reserved = connection.memory.admit(message.content.size());
+        if (!connection.reserved)
+            return Next::Close;
+    }
+
     message.error = connection.cutOffError();
     Next next = Next::Read;
-    const auto answer = [&](const DispatchResult &result) { next = deliver(connection, result); };
-    if (auto unanswered = dispatchDecoded(context(), std::move(message), charset,
-                                          {answer, maxBatchWait})) {
+    const auto answer = [&](const DispatchResult &result) {
+        next = deliver(connection, result, replyEncoding);
+    };
+    const EarlyReply early{answer, maxBatchWait};
+    DecodedBatch batch(bytes, m_encoding);
+    auto unanswered = isTextBatch ? dispatchBatchOrReply(context(), std::move(message), batch,
+                                                         {.earlyReply = early, .decoding = &batch})
+                                  : context().dispatchOrReply(std::move(message), early);
+    if (unanswered) {
         Result<DispatchResult> &result = *unanswered;
         if (!result) {
             // Close without replying, so that the peer cannot assume that the message was accepted.
@@ -652,13 +662,15 @@ TcpListener::Next TcpListener::handleBatch(Connection &connection)
         return outcome;
     });
 
-    Utf8Source text(frame, m_charset);
+    DecodedBatch text(frame, m_encoding);
     Next next = Next::Read;
     StreamOptions options;
     options.origin = BatchOrigin::Connection;
-    options.charset = m_charset;
+    options.decoding = &text;
     options.maxMessageBytes = m_settings.maxFrameBytes;
-    options.reply = [&](const DispatchResult &result) { next = deliver(connection, result); };
+    options.reply = [&](const DispatchResult &result) {
+        next = deliver(connection, result, text.answerEncoding());
+    };
     options.errorAtEnd = [&connection] { return connection.cutOffError(); };
     options.onSplit = [&](qint64 unprocessedBytes) {
         connection.batchBytes = unprocessedBytes;
@@ -683,17 +695,19 @@ TcpListener::Next TcpListener::handleBatch(Connection &connection)
 }
 
 // Sends the reply, if any, and records the delivery.
-TcpListener::Next TcpListener::deliver(Connection &connection, const DispatchResult &result)
+TcpListener::Next TcpListener::deliver(Connection &connection, const DispatchResult &result,
+                                       const TextEncoding &encoding)
 {
     if (!result.response)
         return Next::Read;
     if (m_settings.replyOn != TcpListenerSettings::ReplyOn::NewConnection)
         connection.waiting->warnIfGone(result);
-    const QString error = reply(connection, result.response->message);
+    const EncodedText encoded = encodeReply(*result.response, encoding);
+    const QString error = reply(connection, encoded);
     if (!error.isEmpty())
         failed(connection.peer.text(), error);
-    if (result.warn)
-        std::ranges::for_each(replyWarnings(*result.response), result.warn);
+    if (const auto warning = encoded.replyWarning(); warning && result.warn)
+        result.warn(*warning);
     if (result.delivered)
         result.delivered(error);
     return error.isEmpty() || m_settings.replyOn == TcpListenerSettings::ReplyOn::NewConnection
@@ -701,14 +715,15 @@ TcpListener::Next TcpListener::deliver(Connection &connection, const DispatchRes
         : Next::Close;
 }
 
-Diagnostics TcpListener::replyWarnings(const Response &response) const
+// A binary reply stays Base64 until it is sent.
+EncodedText TcpListener::encodeReply(const Response &response, const TextEncoding &encoding) const
 {
-    const std::optional<Diagnostic> warning = EncodedText(response.message, m_charset).warning;
-    return warning ? Diagnostics{*warning} : Diagnostics();
+    return {response.message,
+            m_settings.contentForm == ContentForm::Binary ? TextEncoding() : encoding};
 }
 
 // Returns an error message, or an empty string on success.
-QString TcpListener::reply(Connection &connection, const QByteArray &message)
+QString TcpListener::reply(Connection &connection, const EncodedText &message)
 {
     if (m_settings.replyOn == TcpListenerSettings::ReplyOn::NewConnection)
         return replyOnNewConnection(message, m_replyTls, m_abort);
@@ -727,14 +742,16 @@ Delivery TcpListener::respondToRecovered(const Response &response, const Connect
     StopSignal abortSignal; // m_abort is valid only while the listener runs.
     const std::stop_callback whenHalted(halted, [&abortSignal] { abortSignal.raise(); });
     const Result<SharedTls> tls = loadTls(context(), TlsRole::Client);
-    const QString error = tls ? replyOnNewConnection(response.message, *tls, abortSignal)
+    const EncodedText encoded = encodeReply(response, m_encoding);
+    const QString error = tls ? replyOnNewConnection(encoded, *tls, abortSignal)
                               : tls.error().message;
     if (!error.isEmpty())
         failed(SocketAddress{m_settings.replyHost, m_settings.replyPort}.text(), error);
-    return {true, error, replyWarnings(response)};
+    const std::optional<Diagnostic> warning = encoded.replyWarning();
+    return {true, error, warning ? Diagnostics{*warning} : Diagnostics()};
 }
 
-QString TcpListener::replyOnNewConnection(const QByteArray &message, const SharedTls &tls,
+QString TcpListener::replyOnNewConnection(const EncodedText &message, const SharedTls &tls,
                                           const StopSignal &abortSignal)
 {
     Result<Socket> socket = openTcpConnection(context().limits().gate,
@@ -752,11 +769,11 @@ QString TcpListener::replyOnNewConnection(const QByteArray &message, const Share
     return error;
 }
 
-QString TcpListener::send(Socket &socket, const QByteArray &message, const StopSignal &abortSignal)
+QString TcpListener::send(Socket &socket, const EncodedText &message, const StopSignal &abortSignal)
 {
     const bool isBinary = m_settings.contentForm == ContentForm::Binary;
-    const std::optional<QByteArray> content = isBinary ? bytesFromBase64(message)
-                                                       : m_charset.fromUtf8(message);
+    const std::optional<QByteArray> content = isBinary ? bytesFromBase64(message.bytes)
+                                                       : message.bytes;
     if (!content)
         return u"the reply is not base64, as binary data has to be"_s;
     if (!m_settings.frame.canCarry(*content))

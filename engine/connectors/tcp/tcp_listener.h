@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/channel/spi/connector_type.h"
+#include "engine/channel/spi/encoded_text.h"
 #include "engine/channel/spi/retrying_source.h"
 #include "engine/connectors/tcp/frame_codec.h"
 #include "engine/net/tcp_server.h"
@@ -57,7 +58,7 @@ public:
     /// Returns the descriptor to register this connector with.
     static ConnectorType descriptor();
 
-    TcpListener(ConnectorContext &context, TcpListenerSettings settings, Charset charset);
+    TcpListener(ConnectorContext &context, TcpListenerSettings settings, TextEncoding encoding);
     ~TcpListener() override;
 
     Result<void> start() override;
@@ -91,13 +92,14 @@ private:
     void warnOfIgnoredBytes(Connection &connection);
     Next handleFrame(Connection &connection, QByteArray content);
     Next handleBatch(Connection &connection);
-    Next deliver(Connection &connection, const DispatchResult &result);
+    Next deliver(Connection &connection, const DispatchResult &result,
+                 const TextEncoding &encoding);
+    EncodedText encodeReply(const Response &response, const TextEncoding &encoding) const;
     RawMessage envelope(const Connection &connection) const;
-    Diagnostics replyWarnings(const Response &response) const;
-    QString reply(Connection &connection, const QByteArray &message);
-    QString replyOnNewConnection(const QByteArray &message, const SharedTls &tls,
+    QString reply(Connection &connection, const EncodedText &message);
+    QString replyOnNewConnection(const EncodedText &message, const SharedTls &tls,
                                  const StopSignal &abortSignal);
-    QString send(Socket &socket, const QByteArray &message, const StopSignal &abortSignal);
+    QString send(Socket &socket, const EncodedText &message, const StopSignal &abortSignal);
     void closed(Connection &connection, SocketOutcome outcome);
     void failed(const QString &peer, const QString &why, ErrorCode code = ErrorCode::Io,
                 const ByteExcerpt &badFrame = {});
@@ -107,7 +109,7 @@ private:
     QString threadName(const char *word) const;
 
     const TcpListenerSettings m_settings;
-    const Charset m_charset;
+    const TextEncoding m_encoding;
 
     StopSignal m_stop; ///< Stops reading new messages.
     StopSignal m_abort; ///< Also aborts replies and batches in progress.

@@ -3,7 +3,6 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
-#include "engine/channel/spi/decoded_text.h"
 #include "engine/connectors/send_failure.h"
 #include "engine/connectors/shared_properties.h"
 #include "engine/connectors/tcp/tcp_settings.h"
@@ -343,15 +342,16 @@ Result<std::unique_ptr<DestinationConnector>> TcpSender::create(ConnectorContext
                                                                  context.limits().maxFrameBytes);
     if (!settings)
         return settings.error();
-    Result<Charset> charset = Charset::named(context.config().properties.string("charsetEncoding"));
-    if (!charset)
-        return charset.error();
+    Result<TextEncoding> encoding = TextEncoding::from(context.config().properties);
+    if (!encoding)
+        return encoding.error();
     return std::unique_ptr<DestinationConnector>(std::make_unique<TcpSender>(
-        context, std::move(settings).value(), std::move(charset).value()));
+        context, std::move(settings).value(), std::move(encoding).value()));
 }
 
-TcpSender::TcpSender(ConnectorContext &context, TcpSenderSettings settings, Charset charset)
-    : DestinationConnector(context), m_settings(std::move(settings)), m_charset(std::move(charset))
+TcpSender::TcpSender(ConnectorContext &context, TcpSenderSettings settings, TextEncoding encoding)
+    : DestinationConnector(context), m_settings(std::move(settings)),
+      m_encoding(std::move(encoding))
 {}
 
 Result<void> TcpSender::start()
@@ -409,7 +409,7 @@ Response TcpSender::send(const OutgoingMessage &message, std::stop_token stop)
     const QByteArray text = message.value("template");
     const Result<QByteArray> content = templateBytes(
         message, text, m_settings.dataTypeBinary ? ContentForm::Binary : ContentForm::Text,
-        m_charset);
+        m_encoding);
     if (!content)
         return failure(MessageStatus::Error, SendResult::NotSent, key->remote.text(),
                        u"Error sending message"_s, content.error().message);
@@ -586,9 +586,9 @@ Response TcpSender::receiveReply(PooledConnection &connection, ConnectorMessage 
         // In HL7's enhanced mode, a peer acknowledges each message twice.
         while (
             content && !connection.requestIds.isEmpty()
-            && connection.requestIds.contains(acknowledgedControlId(m_charset.toUtf8(*content)))) {
+            && connection.requestIds.contains(acknowledgedControlId(m_encoding.decode(*content)))) {
             if (!connection.lastVerdict.isEmpty()
-                && verdictOf(m_charset.toUtf8(*content)) == connection.lastVerdict)
+                && verdictOf(m_encoding.decode(*content)) == connection.lastVerdict)
                 repeated = content;
             hasLateReply = true;
             warnOfLateRejection(*content, connection.lastVerdict, message);
@@ -616,9 +616,9 @@ Response TcpSender::receiveReply(PooledConnection &connection, ConnectorMessage 
         if (socket.wasCutOff())
             message.addWarning(diagnostic("damaged-response/tls"_code));
         Response response;
-        response.message = m_charset.toUtf8(*content);
-        for (const Diagnostic &warning : decodingWarnings(response.message, m_charset))
-            message.addWarning(warning);
+        response.message = m_encoding.decode(*content);
+        if (const std::optional<Diagnostic> warning = m_encoding.mismatchWith(response.message))
+            message.addWarning(*warning);
         connection.lastVerdict = verdictOf(response.message);
         while (const std::optional<QByteArray> further = reader.takeFrame())
             warnOfLateRejection(*further, connection.lastVerdict, message);
@@ -689,7 +689,7 @@ void TcpSender::checkUnread(const QByteArray &unread, const QByteArray &lastVerd
 void TcpSender::warnOfLateRejection(const QByteArray &reply, const QByteArray &lastVerdict,
                                     ConnectorMessage &message) const
 {
-    const QByteArray text = m_charset.toUtf8(reply);
+    const QByteArray text = m_encoding.decode(reply);
     const QByteArray code = negativeAcknowledgementCode(text);
     if (code.isEmpty() || (!lastVerdict.isEmpty() && verdictOf(text) == lastVerdict))
         return;

@@ -45,7 +45,7 @@ public:
     /// Returns the descriptor to register this connector with.
     static ConnectorType descriptor();
 
-    TcpSender(ConnectorContext &context, TcpSenderSettings settings, Charset charset);
+    TcpSender(ConnectorContext &context, TcpSenderSettings settings, TextEncoding encoding);
 
     Result<void> start() override;
     void stop() override;
@@ -83,7 +83,7 @@ private:
                      const QString &what, const QString &detail = {});
 
     const TcpSenderSettings m_settings;
-    const Charset m_charset;
+    const TextEncoding m_encoding;
     SharedTls m_tls; ///< Constant while started.
     ConnectionPool m_connections;
     std::unique_ptr<TcpClients> m_clients; ///< Set while started in server mode.

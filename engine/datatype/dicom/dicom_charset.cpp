@@ -2,6 +2,8 @@
 #include "engine/datatype/dicom/dicom_charset.h"
 
 #include "engine/datatype/delimiter.h"
+#include "engine/text/charset.h"
+#include "engine/text/kept_bytes.h"
 
 #include <QList>
 #include <QString>
@@ -144,6 +146,8 @@ DicomCharset::DicomCharset(const QByteArray &terms)
     }
     if (!m_sets.empty())
         m_scheme = Scheme::Shifted;
+    else if (!terms.trimmed().isEmpty())
+        m_scheme = Scheme::Unknown;
 }
 
 DicomCharset::~DicomCharset() = default;
@@ -159,20 +163,26 @@ QByteArray DicomCharset::decode(QByteArrayView bytes, Delimiters delimiters)
         text = convert(m_wholeName, "UTF-8", bytes);
     else if (m_scheme == Scheme::Shifted)
         text = decodeShifted(bytes, delimiters);
-    if (text)
-        return std::move(*text);
-    const QByteArray as = bytes.toByteArray();
-    return as.isValidUtf8() ? as : QString::fromLatin1(as).toUtf8();
+    else if (m_scheme != Scheme::Unknown)
+        text = Charset().decode(bytes.toByteArray());
+    return text ? std::move(*text) : withEscapedBytes(Charset().keep(bytes.toByteArray()));
 }
 
 std::optional<QByteArray> DicomCharset::encode(QByteArrayView utf8, Delimiters delimiters)
 {
     if (isAscii(utf8))
         return utf8.toByteArray();
+    if (hasKeptBytes(utf8)) {
+        m_hasWrittenKeptBytes = true;
+        return withRestoredBytes(utf8.toByteArray());
+    }
+
+    const bool hasHighBytes = std::ranges::any_of(utf8, [](uchar c) { return c >= 0x80; });
     switch (m_scheme) {
     case Scheme::Whole: return convert("UTF-8", m_wholeName, utf8);
     case Scheme::Shifted: return encodeShifted(utf8, delimiters);
-    case Scheme::Undeclared:
+    case Scheme::Unknown: return hasHighBytes ? std::nullopt : std::optional(utf8.toByteArray());
+    case Scheme::Undeclared: m_needsDeclaration |= hasHighBytes; break;
     case Scheme::Utf8: break;
     }
     return utf8.toByteArray();

@@ -18,8 +18,8 @@ class Iconv;
 class DicomCharset
 {
 public:
-    /// `terms` is the element's value, such as `\ISO 2022 IR 87`. An empty or unknown value means
-    /// that no character set is declared.
+    /// `terms` is the element's value, such as `\ISO 2022 IR 87`. An empty value means that no
+    /// character set is declared, and text is then UTF-8.
     explicit DicomCharset(const QByteArray &terms = {});
     ~DicomCharset();
     DicomCharset(DicomCharset &&) noexcept;
@@ -28,12 +28,17 @@ public:
     /// Selects the delimiters after which the initial character set is active again.
     enum class Delimiters { Controls, Values, PersonName };
 
-    /// Returns UTF-8. Never fails: text that is invalid in the declared set is read as UTF-8 or,
-    /// failing that, as ISO 8859-1.
+    /// Returns UTF-8. Text that is invalid in the declared set, or in an unknown one, has kept
+    /// bytes; see kept_bytes.h.
     QByteArray decode(QByteArrayView bytes, Delimiters delimiters);
-    /// Returns the encoded text, or nullopt if a character is in none of the declared sets. Without
-    /// a declared set the result is UTF-8, as in OIE.
+    /// Returns the encoded text, or nullopt if a character is in none of the declared sets. Kept
+    /// bytes are written as they arrived.
     std::optional<QByteArray> encode(QByteArrayView utf8, Delimiters delimiters);
+
+    /// Returns whether encode() has written UTF-8 outside ASCII although no set is declared.
+    bool needsDeclaration() const { return m_needsDeclaration; }
+    /// Returns whether encode() has written kept bytes.
+    bool hasWrittenKeptBytes() const { return m_hasWrittenKeptBytes; }
 
 private:
     std::optional<QByteArray> decodeShifted(QByteArrayView bytes, Delimiters delimiters);
@@ -43,8 +48,10 @@ private:
     std::optional<QByteArray> convert(const char *from, const char *to, QByteArrayView bytes);
     const DicomCodeSet *firstRight() const;
 
-    enum class Scheme { Undeclared, Utf8, Whole, Shifted };
+    enum class Scheme { Undeclared, Unknown, Utf8, Whole, Shifted };
     Scheme m_scheme = Scheme::Undeclared;
+    bool m_needsDeclaration = false;
+    bool m_hasWrittenKeptBytes = false;
     const char *m_wholeName = nullptr;
     std::vector<const DicomCodeSet *> m_sets; ///< In addition to ASCII.
     bool m_isRoman = false; ///< Whether JIS X 0201 Roman replaces ASCII.

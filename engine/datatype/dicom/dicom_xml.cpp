@@ -23,7 +23,8 @@ class CharsetOf
 public:
     CharsetOf(const std::vector<DicomElement> &elements, DicomCharset *outer)
     {
-        if (const DicomElement *declared = findDicomElement(elements, DicomTag::characterSet))
+        const DicomElement *declared = findDicomElement(elements, DicomTag::characterSet);
+        if (declared && !declared->value.trimmed().isEmpty())
             m_own.emplace(declared->value);
         m_charset = m_own ? &*m_own : outer;
     }
@@ -124,7 +125,7 @@ public:
         DicomCharset none;
         if (m_reader.next() != XmlReader::Token::Start)
             return failedToRead();
-        if (!elements(all, 0) || !finish(all, none))
+        if (!elements(all, 0) || !finish(all, none) || !declare(all, none))
             return m_problem ? *m_problem : failedToRead();
         const auto token = m_reader.next();
         if (token != XmlReader::Token::EndOfDocument)
@@ -301,6 +302,24 @@ private:
             if (!element.hasItems() && !value(element.value, element, *charset.get()))
                 return false;
         }
+        return true;
+    }
+
+    // Without a declaration, a receiver would read UTF-8 as ASCII or ISO 8859-1.
+    bool declare(std::vector<DicomElement> &all, const DicomCharset &undeclared)
+    {
+        if (!undeclared.needsDeclaration())
+            return true;
+        if (undeclared.hasWrittenKeptBytes()) {
+            return failValue(DicomTag::characterSet,
+                             u"is missing, and the object has text in two encodings. Set it to "
+                             "the sender's character set."_s);
+        }
+
+        auto place = std::ranges::lower_bound(all, DicomTag::characterSet, {}, &DicomElement::tag);
+        if (place == all.end() || place->tag != DicomTag::characterSet)
+            place = all.insert(place, {DicomTag::characterSet, DicomVr::CS, -1, {}, {}});
+        place->value = "ISO_IR 192";
         return true;
     }
 

@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/datatype/hl7v2/hl7v2_header.h"
+#include "engine/text/kept_bytes.h"
 
 #include <algorithm>
 
@@ -43,21 +44,23 @@ bool isSegmentLine(QByteArrayView line, char separator)
 }
 
 // Senders use the names of HL7's table 0211, and also the usual ones.
-std::optional<Charset> charsetOfMsh18(QByteArrayView field)
+QByteArray usualCharsetName(QByteArrayView field)
 {
-    QString name = QString::fromLatin1(field).trimmed().toUpper();
-    if (name.startsWith(u"8859/"))
-        name = u"ISO-8859-"_s + name.sliced(5);
-    else if (name.startsWith(u"UNICODE "))
-        name = name.sliced(8);
-    else if (name == u"GB 18030-2000")
-        name = u"GB18030"_s;
-    else if (name == u"KS X 1001")
-        name = u"EUC-KR"_s;
-    else if (name == u"BIG-5")
-        name = u"Big5"_s;
-    // UNICODE names no encoding.
-    return name.isEmpty() || name == u"UNICODE" ? std::nullopt : Charset::find(name);
+    QByteArray name = field.trimmed().toByteArray().toUpper();
+    if (name.startsWith("8859/"))
+        return "ISO-8859-" + name.sliced(5);
+    if (name.startsWith("UNICODE "))
+        return name.sliced(8);
+    if (name == "GB 18030-2000")
+        return "GB18030";
+    if (name == "KS X 1001")
+        return "EUC-KR";
+    if (name == "BIG-5")
+        return "Big5";
+    if (name == "ISO IR6")
+        return "US-ASCII";
+    // UNICODE names no encoding, and two quotes are HL7's null.
+    return name == "UNICODE" || name == "\"\"" ? QByteArray() : name;
 }
 
 // Returns the number of the first line that meets `condition`, from 1, or 0.
@@ -125,15 +128,27 @@ qsizetype hl7LineAt(QByteArrayView message, qsizetype offset, QByteArrayView seg
                        [&](QByteArrayView line) { return line.end() > message.begin() + offset; });
 }
 
-std::optional<Diagnostic> declaredCharsetWarning(const QByteArray &message, const Charset &used)
+QByteArray declaredHl7Charset(QByteArrayView message)
 {
-    QByteArrayView text = fromHeaderSegment(message);
-    if (std::ranges::all_of(text, [](char c) { return uchar(c) < 0x80; }))
+    const QByteArrayView text = fromHeaderSegment(message);
+    if (text.isEmpty())
         return {};
     const qsizetype start = text.indexOf(QByteArray("MSH").append(text[3])); // After FHS and BHS.
     if (start < 0)
         return {};
-    const auto declared = charsetOfMsh18(readHeader(text.sliced(start), {}).field(18));
+    const Hl7v2Header header = readHeader(text.sliced(start), {});
+    const QByteArrayView field = header.field(18);
+    const QByteArrayView repetition = header.delimiters.repetition;
+    const qsizetype end = repetition.isEmpty() ? -1 : field.indexOf(repetition);
+    return usualCharsetName(end < 0 ? field : field.first(end));
+}
+
+std::optional<Diagnostic> declaredCharsetWarning(const QByteArray &message, const Charset &used)
+{
+    if (std::ranges::all_of(fromHeaderSegment(message), [](char c) { return uchar(c) < 0x80; })
+        || hasKeptBytes(message))
+        return {};
+    const auto declared = Charset::find(QString::fromLatin1(declaredHl7Charset(message)));
     if (!declared)
         return {};
     const QByteArray name = declared->name();

@@ -24,6 +24,10 @@ std::optional<Diagnostic> receivedLineWarning(QByteArrayView message,
 /// Returns the number of the line that has the byte at `offset`, or 0 if `message` is not HL7.
 qsizetype hl7LineAt(QByteArrayView message, qsizetype offset, QByteArrayView segmentDelimiter);
 
+/// Returns the usual name of the first character set in MSH-18, which may be unknown. It is empty
+/// if `message` declares none.
+QByteArray declaredHl7Charset(QByteArrayView message);
+
 /// Returns a warning if MSH-18 of the UTF-8 text `message` names a known character set in which it
 /// has other bytes than in `used`. ASCII text passes.
 std::optional<Diagnostic> declaredCharsetWarning(const QByteArray &message, const Charset &used);

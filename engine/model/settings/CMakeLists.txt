@@ -6,6 +6,7 @@ millrace_add_module(millrace_settings
         as4_configuration.cpp
         broker_settings.cpp
         connector_content.cpp
+        encoding_setting.cpp
         property_values.cpp
         setting_schema.cpp
 )

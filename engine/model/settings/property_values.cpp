@@ -2,6 +2,7 @@
 #include "engine/model/settings/property_values.h"
 
 #include "engine/model/config/retry_settings.h"
+#include "engine/model/settings/encoding_setting.h"
 #include "engine/model/settings/setting_schema.h"
 
 #include <QRegularExpression>
@@ -89,6 +90,8 @@ void completeOptionalElement(const ConnectorTypeInfo &type, const OptionalElemen
 
 QByteArray propertyValue(const PropertySpec &spec, const PropertyTree &properties)
 {
+    if (spec.kind == PropertyKind::Encoding)
+        return encodingValue(properties, spec.key, spec.defaultValue);
     if (spec.kind != PropertyKind::ElementChoice)
         return properties.value(spec.key, spec.defaultValue);
     if (const PropertyTree *parent = properties.find(parentPrefix(spec.key))) {
@@ -110,6 +113,8 @@ void setPropertyValue(const PropertySpec &spec, PropertyTree &properties, const 
             else if (!value.isEmpty() && !properties.find(path))
                 properties.set(path, {});
         }
+    } else if (spec.kind == PropertyKind::Encoding) {
+        setEncodingValue(properties, spec.key, value, spec.defaultValue);
     } else if (spec.kind == PropertyKind::ChoiceSet) {
         properties.set(spec.key, {});
         std::vector<PropertyTree> &items = properties.find(spec.key)->children;

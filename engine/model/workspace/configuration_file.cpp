@@ -176,10 +176,9 @@ QByteArray writeConfigurationFile(const ConfigurationMap &map)
 
 Result<ConfigurationMap> readConfigurationFile(const QByteArray &text)
 {
-    // Java's own encoding for such files is Latin-1, but editors write UTF-8.
-    return PropertiesReader(text.isValidUtf8() ? QString::fromUtf8(text)
-                                               : QString::fromLatin1(text))
-        .read();
+    if (!text.isValidUtf8())
+        return Error{ErrorCode::Invalid, QStringLiteral("The file is not in UTF-8")};
+    return PropertiesReader(QString::fromUtf8(text)).read();
 }
 
 } // namespace millrace

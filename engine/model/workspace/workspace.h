@@ -191,7 +191,7 @@ void mergeTags(std::vector<ChannelTag> &tags, const std::vector<ChannelTag> &oth
 void mergeConfiguration(ConfigurationMap &map, const ConfigurationMap &others);
 /// Returns `map` as the Java properties file that OIE imports, with each comment above its entry.
 QByteArray writeConfigurationFile(const ConfigurationMap &map);
-/// Parses a Java properties file. Fails with Invalid, giving the line number.
+/// Parses a Java properties file in UTF-8. Fails with Invalid, giving the line number.
 Result<ConfigurationMap> readConfigurationFile(const QByteArray &text);
 
 /// Fails with Invalid if a name is empty or not unique (ignoring case), or if a channel is in two

@@ -2,6 +2,7 @@
 #include "engine/script/e4x/e4x_state.h"
 
 #include "engine/script/e4x/xml_methods.h"
+#include "engine/script/js/js.h"
 #include "engine/script/native_guard.h"
 
 namespace millrace::e4x {
@@ -184,7 +185,7 @@ E4xProperty E4xState::read(JSContext *ctx, JSAtom atom)
 
 JSValue jsString(JSContext *ctx, std::string_view text)
 {
-    return JS_NewStringLen(ctx, text.data(), text.size());
+    return js::newUtf8(ctx, text);
 }
 
 std::optional<std::string> toText(JSContext *ctx, JSValueConst value)

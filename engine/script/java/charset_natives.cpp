@@ -68,7 +68,11 @@ JSValue textOfBytes(JSContext *context, JSValueConst, int argc, JSValueConst *ar
         for (const Value &item : list ? *list : ValueList())
             *text += char(qint8(integerOfValue(item).value_or(0)));
     }
-    return js::newUtf8(context, charset->toUtf8(*text));
+    if (charset->isUtf8() && !hasKeptBytes(*text))
+        return js::newUtf8(context, *text);
+    // As in Java, what a script decodes itself has U+FFFD for malformed bytes.
+    return js::newUtf8(context,
+                       CharsetDecoder(*charset).decode(*text, CharsetDecoder::Chunk::Last));
 }
 
 JSClassID decoderClass()

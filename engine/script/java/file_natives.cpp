@@ -243,7 +243,7 @@ JSValue listFolder(JSContext *context, JSValueConst, int argc, JSValueConst *arg
     const JSValue result = JS_NewArray(context);
     uint32_t index = 0;
     for (const QByteArray &name : *names)
-        append(context, result, index++, js::newUtf8(context, name));
+        append(context, result, index++, js::newString(context, QString::fromUtf8(name)));
     return result;
 }
 

@@ -5,6 +5,8 @@
 /// Owning handles and string conversions for QuickJS values. Use only on the thread that holds the
 /// runtime. The `new` functions return an owned value, or JS_EXCEPTION if memory runs out.
 
+#include "engine/text/kept_bytes.h"
+
 #include <QByteArray>
 #include <QString>
 
@@ -60,13 +62,20 @@ private:
     JSAtom m_atom;
 };
 
+/// Creates the string for a `text` that has kept bytes, which is damage to the running script's
+/// message. In the script of a destination, it throws instead.
+JSValue newTextWithKeptBytes(JSContext *context, QByteArrayView text);
+
 inline JSValue newUtf8(JSContext *context, QByteArrayView utf8)
 {
+    if (hasKeptBytes(utf8))
+        return newTextWithKeptBytes(context, utf8);
     return JS_NewStringLen(context, utf8.data(), size_t(utf8.size()));
 }
 inline JSValue newString(JSContext *context, const QString &text)
 {
-    return newUtf8(context, text.toUtf8());
+    const QByteArray utf8 = text.toUtf8();
+    return JS_NewStringLen(context, utf8.constData(), size_t(utf8.size()));
 }
 
 /// Creates an array and takes ownership of `items`.

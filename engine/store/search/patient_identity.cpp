@@ -8,6 +8,7 @@
 #include "engine/model/matching/base64_runs.h"
 #include "engine/store/search/decoded_text.h"
 #include "engine/store/search/searchable_content.h"
+#include "engine/text/kept_bytes.h"
 
 #include <QRegularExpression>
 
@@ -481,7 +482,8 @@ Patient patientInDicom(const std::vector<DicomElement> &elements)
         const DicomElement *element = findDicomElement(in, tag);
         if (!element || !traitsOf(element->vr).isText())
             return QStringList(QString());
-        const QByteArray text = dicomValueText(element->value, element->vr, charset);
+        const QByteArray text = withKeptBytesShown(
+            dicomValueText(element->value, element->vr, charset));
         return QString::fromUtf8(withoutBase64(text)).trimmed().split(u'\\');
     };
 

@@ -10,6 +10,7 @@
 #include "engine/datatype/hl7v2/hl7v2_outline.h"
 #include "engine/datatype/hl7v2_strict/structures.h"
 #include "engine/datatype/xml/xml_outline.h"
+#include "engine/text/kept_bytes.h"
 
 #include <algorithm>
 
@@ -41,7 +42,8 @@ void appendDicomText(const std::vector<DicomElement> &elements, DicomCharset &ou
     DicomCharset &charset = own ? *own : outer;
     for (const DicomElement &element : elements) {
         if (traitsOf(element.vr).isText())
-            text.append(dicomValueText(element.value, element.vr, charset)).append('\n');
+            text.append(withKeptBytesShown(dicomValueText(element.value, element.vr, charset)))
+                .append('\n');
         for (const DicomItem &item : element.items)
             appendDicomText(item.elements, charset, text);
     }

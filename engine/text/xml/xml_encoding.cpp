@@ -11,29 +11,29 @@
 
 namespace millrace {
 
-namespace {
-
-// The encoding that the XML declaration names, in lower case; "utf-8" where it names none.
-QByteArray declaredEncoding(const QByteArray &xml)
+// QXmlStreamReader stops at an encoding that Qt lacks, without naming it.
+QByteArray declaredXmlEncoding(QByteArrayView xml)
 {
-    const qsizetype end = xml.startsWith("<?xml") ? xml.indexOf("?>") : -1;
-    const QByteArray declaration = xml.left(std::max<qsizetype>(end, 0));
+    if (!xml.startsWith("<?xml"))
+        return {};
+    const QByteArrayView declaration = xml.first(std::max<qsizetype>(xml.indexOf("?>"), 0));
     const qsizetype at = declaration.indexOf("encoding");
-    const QByteArrayList parts = at < 0 ? QByteArrayList()
-                                        : declaration.mid(at, 100).replace('\'', '"').split('"');
-    return parts.size() > 1 ? parts[1].toLower() : QByteArray("utf-8");
+    if (at < 0)
+        return {};
+    constexpr qsizetype maxLength = 100;
+    QByteArray rest = declaration.sliced(at).toByteArray().left(maxLength);
+    return rest.replace('\'', '"').split('"').value(1).toLower();
 }
-
-} // namespace
 
 Result<QByteArray> xmlToUtf8(const QByteArray &xml, const QString &subject,
                              const QByteArray &externalCharset)
 {
-    QString name = QString::fromLatin1(externalCharset.isEmpty() ? declaredEncoding(xml)
+    QString name = QString::fromLatin1(externalCharset.isEmpty() ? declaredXmlEncoding(xml)
                                                                  : externalCharset.toLower());
     if (const auto marked = QStringConverter::encodingForData(xml)) // XmlReader skips the mark.
         name = QString::fromLatin1(QStringConverter::nameForEncoding(*marked));
-    const std::optional<Charset> charset = name == "us-ascii"_L1 ? Charset() : Charset::find(name);
+    const bool isUtf8 = name.isEmpty() || name == "us-ascii"_L1;
+    const std::optional<Charset> charset = isUtf8 ? Charset() : Charset::find(name);
     if (!charset)
         return Error{ErrorCode::Invalid,
                      u"%1's encoding \"%2\" is not supported"_s.arg(subject, name)};

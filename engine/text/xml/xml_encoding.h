@@ -7,6 +7,10 @@
 
 namespace millrace {
 
+/// Returns the encoding that the declaration of `xml` names, in lower case. It is empty if there is
+/// none. Thread-safe.
+QByteArray declaredXmlEncoding(QByteArrayView xml);
+
 /// Converts an XML document to UTF-8. Its encoding is given by a byte order mark, else by
 /// `externalCharset`, else by its declaration (RFC 7303, section 3.2). Fails with Invalid for an
 /// unknown encoding or malformed bytes; the message starts with `subject`. Thread-safe.

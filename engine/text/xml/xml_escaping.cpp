@@ -11,6 +11,7 @@ namespace millrace {
 namespace {
 
 constexpr char32_t invalidCodePoint = QChar::ReplacementCharacter;
+constexpr char32_t malformedCodePoint = QChar::LastValidCodePoint + 1;
 
 constexpr std::pair<std::string_view, char> predefinedEntities[] = {
     {"&amp;", '&'}, {"&lt;", '<'}, {"&gt;", '>'}, {"&quot;", '"'}, {"&apos;", '\''}};
@@ -24,12 +25,12 @@ char32_t takeCodePoint(const char *&at, const char *end)
     const int trailing = first >= 0xf0 ? 3 : first >= 0xe0 ? 2 : first >= 0xc0 ? 1 : 0;
     const auto isTrailing = [](char c) { return (uchar(c) & 0xc0) == 0x80; };
     if (trailing == 0 || end - at < trailing || !std::all_of(at, at + trailing, isTrailing))
-        return invalidCodePoint;
+        return malformedCodePoint;
     char32_t code = first & (0x7f >> trailing);
     for (int i = 0; i < trailing; ++i)
         code = code << 6 | (uchar(*at++) & 0x3f);
     constexpr char32_t smallest[] = {0, 0x80, 0x800, 0x10000};
-    return code >= smallest[trailing] && code <= 0x10ffff ? code : invalidCodePoint;
+    return code >= smallest[trailing] && code <= 0x10ffff ? code : malformedCodePoint;
 }
 
 void appendCodePoint(std::string &out, char32_t code)
@@ -109,6 +110,9 @@ QByteArrayView XmlEscaper::takeCharacter(const char *&at, const char *end, Buffe
         if (*start == character)
             return entity;
     }
+    const bool isKeptByte = code == malformedCodePoint || (code & ~0xffU) == 0xdc00;
+    if (isKeptByte) // A reference would hide it; see kept_bytes.h.
+        return {start, at};
     if (QChar::isSurrogate(code)) {
         if (m_range != Range::Supplementary)
             code = invalidCodePoint;

@@ -22,7 +22,7 @@ public:
         None,
         /// Characters above U+FFFF, and the unpaired surrogates that JavaScript strings can hold.
         Supplementary,
-        NonAscii, ///< Characters above U+007F. Invalid UTF-8 becomes U+FFFD.
+        NonAscii, ///< Characters above U+007F. Kept bytes are not escaped.
         NonPrintableAscii, ///< Like NonAscii, and also all ASCII control characters.
         HexadecimalControls, ///< Characters below U+0020 except tab and line feed, as in `&#xd;`.
     };

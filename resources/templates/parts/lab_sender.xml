@@ -40,6 +40,6 @@
   <ignoreResponse>false</ignoreResponse>
   <queueOnResponseTimeout>true</queueOnResponseTimeout>
   <dataTypeBinary>false</dataTypeBinary>
-  <charsetEncoding>DEFAULT_ENCODING</charsetEncoding>
+  <charsetEncoding asDeclared="true">DEFAULT_ENCODING</charsetEncoding>
   <template>${message.encodedData}</template>
 </properties>

@@ -470,8 +470,9 @@ private Q_SLOTS:
                                    {u"b"_s, u"2 more"_s, {}},
                                    {u"c"_s, u"three"_s, {}},
                                    {u"d"_s, {}, {}}}));
-        for (const char *encoded : {"a=Zo\xeb", "a=Zo\xc3\xab"})
-            QCOMPARE(*readConfigurationFile(encoded), (ConfigurationMap{{u"a"_s, u"Zoë"_s, {}}}));
+        QCOMPARE(*readConfigurationFile("a=Zo\xc3\xab"),
+                 (ConfigurationMap{{u"a"_s, u"Zoë"_s, {}}}));
+        QVERIFY(!readConfigurationFile("a=Zo\xeb"));
         const Result<ConfigurationMap> bad = readConfigurationFile("a=1\nb=\\u12x4\n");
         QVERIFY(!bad);
         QVERIFY2(bad.error().message.contains(u"Line 2"_s), qPrintable(bad.error().message));

@@ -1360,7 +1360,7 @@ void tst_MainWindow::everyEditorSurvivesACrash()
     find<QAction>("codeTemplates.newLibrary")->trigger();
     find<QAction>("codeTemplates.newTemplate")->trigger();
     auto *map = qobject_cast<ConfigurationPage *>(openPage(u"configurationMap"_s));
-    QVERIFY(map->importFile(m_workspace->file(u"map"_s, "host = lab.test")).isEmpty());
+    QVERIFY(map->importText("host = lab.test").isEmpty());
     openPage(u"settings"_s);
     QVERIFY(waitForIdle());
     find<QCheckBox>("scriptPrograms")->setChecked(false);

@@ -3,6 +3,7 @@
 
 #include "engine/authoring/built_in_channels.h"
 #include "engine/base/literals.h"
+#include "engine/model/settings/encoding_setting.h"
 #include "engine/model/settings/property_values.h"
 #include "engine/model/workspace/java_settings.h"
 #include "ui/common/document/follow_ups.h"
@@ -83,7 +84,7 @@ QByteArray initialValue(const ConnectorTypeInfo &type, const PropertySpec &spec)
     if (spec.key == type.payloadKey && spec.kind == PropertyKind::MultiLine
         && spec.syntax == PropertySyntax::Plain && spec.defaultValue.isEmpty())
         return "${message.encodedData}";
-    return spec.defaultValue;
+    return spec.kind == PropertyKind::Encoding ? QByteArray(encodingAsDeclared) : spec.defaultValue;
 }
 
 // Returns the default properties of `type`, with the customized ones of `old` that it shares.
@@ -111,6 +112,7 @@ PropertyTree convertedProperties(const PropertyTree &old, const ConnectorTypeInf
     for (const PropertySpec &spec : before ? before->properties : std::vector<PropertySpec>()) {
         const auto same = std::ranges::find(type.properties, spec.key, &PropertySpec::key);
         if (same != type.properties.end() && !isOptionalSetting(type, *same)
+            && same->kind != PropertyKind::Encoding
             && old.value(spec.key, spec.defaultValue).trimmed() == spec.defaultValue)
             properties.set(same->key, initialValue(type, *same));
     }
@@ -148,7 +150,7 @@ PropertyTree defaultProperties(const ConnectorTypeInfo &type)
     PropertyTree properties = element("properties");
     properties.attributes.insert(properties.attributes.begin(), {"class", type.propertiesClass});
     for (const PropertySpec &spec : type.properties) {
-        if (!isOptionalSetting(type, spec))
+        if (!isOptionalSetting(type, spec) || spec.kind == PropertyKind::Encoding)
             setPropertyValue(spec, properties, initialValue(type, spec));
     }
 

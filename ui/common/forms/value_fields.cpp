@@ -2,6 +2,8 @@
 #include "ui/common/forms/value_fields.h"
 
 #include "engine/base/literals.h"
+#include "engine/model/settings/encoding_setting.h"
+#include "engine/model/settings/property_values.h"
 #include "ui/common/core/channel_list.h"
 #include "ui/common/forms/property_text.h"
 #include "ui/common/theme/fonts.h"
@@ -162,7 +164,7 @@ void EditableChoiceField::addChoice(const QString &text, const QByteArray &value
 
 void EditableChoiceField::read(const PropertyTree &properties)
 {
-    QByteArray value = properties.value(spec().key, spec().defaultValue);
+    QByteArray value = propertyValue(spec(), properties);
     if (value == oieChoicePrompt)
         value.clear();
     const int row = m_box->findData(value.trimmed());
@@ -184,8 +186,8 @@ void EditableChoiceField::write(PropertyTree &properties) const
     }
 
     const int row = m_box->findText(m_box->currentText());
-    properties.set(spec().key,
-                   row < 0 ? m_box->currentText().toUtf8() : m_box->itemData(row).toByteArray());
+    setPropertyValue(spec(), properties,
+                     row < 0 ? m_box->currentText().toUtf8() : m_box->itemData(row).toByteArray());
 }
 
 bool EditableChoiceField::insertVariable(const QString &text)
@@ -231,18 +233,23 @@ void EditableChoiceField::setItemNames(const QStringList &names)
 EncodingField::EncodingField(PropertySpec fieldSpec, QWidget *parent)
     : EditableChoiceField(std::move(fieldSpec), parent)
 {
-    addChoice(tr("Default (UTF-8)"), "DEFAULT_ENCODING");
+    addChoice(tr("As declared"), encodingAsDeclared);
+    addChoice(tr("Default (UTF-8)"), defaultEncoding);
+    const int describedCount = m_box->count();
     for (const char *name : {"UTF-8", "ISO-8859-1", "US-ASCII", "UTF-16", "UTF-16BE", "UTF-16LE",
                              "windows-1252", "ISO-8859-15"})
         addChoice(QString::fromLatin1(name), name);
 
-    // "Default (UTF-8)" is not the name of an encoding, so typed text replaces it.
-    connect(m_box->lineEdit(), &QLineEdit::textEdited, this, [this](QString text) {
-        const QString standard = m_box->itemText(0);
-        if (text == standard || !text.contains(standard))
+    // The first choices are not names of encodings, so typed text replaces them.
+    connect(m_box->lineEdit(), &QLineEdit::textEdited, this, [this, describedCount](QString text) {
+        for (int row = 0; row < describedCount; ++row) {
+            const QString described = m_box->itemText(row);
+            if (text == described || !text.contains(described))
+                continue;
+            m_box->setEditText(text.remove(described));
+            Q_EMIT edited();
             return;
-        m_box->setEditText(text.remove(standard));
-        Q_EMIT edited();
+        }
     });
 }
 

@@ -17,6 +17,7 @@ millrace_add_module(millrace_ui_widgets AUTOMOC COLD
         drop_down_button.cpp
         elided_label.cpp
         empty_state.cpp
+        encoding_question.cpp
         engine_path.cpp
         error_line.cpp
         filter_edit.cpp

@@ -5,6 +5,7 @@
 #include "engine/authoring/mapping/lookup_files.h"
 #include "engine/base/literals.h"
 #include "engine/base/regular_file.h"
+#include "ui/common/widgets/encoding_question.h"
 #include "ui/common/widgets/error_line.h"
 #include "ui/common/widgets/focus_target.h"
 #include "ui/common/widgets/link_button.h"
@@ -298,11 +299,8 @@ void CodeTableEditor::importFile(const QString &fileName)
                                                         ? authoring::mapping::maxLookupFileBytes
                                                         : maxCodeFileBytes);
     if (!text)
-        showError(tr("%1 cannot be read: %2").arg(fileName, text.error().message));
-    else if (!text->isValidUtf8())
-        showError(tr("%1 is not in UTF-8.").arg(fileName));
-    else
-        addText(*text);
+        return showError(tr("%1 cannot be read: %2").arg(fileName, text.error().message));
+    decodeImportedFile(this, fileName, *text, [this](const QByteArray &utf8) { addText(utf8); });
 }
 
 void CodeTableEditor::paste()

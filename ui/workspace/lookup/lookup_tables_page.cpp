@@ -13,6 +13,7 @@
 #include "ui/common/widgets/code_table_editor.h"
 #include "ui/common/widgets/conflict_notice.h"
 #include "ui/common/widgets/empty_state.h"
+#include "ui/common/widgets/encoding_question.h"
 #include "ui/common/widgets/filter_edit.h"
 #include "ui/common/widgets/link_button.h"
 #include "ui/common/widgets/message_bar.h"
@@ -456,8 +457,15 @@ void LookupTablesPage::importFile(const QString &fileName)
 {
     namespace mapping = authoring::mapping;
     const Result<QByteArray> content = readRegularFile(fileName, mapping::maxLookupFileBytes);
-    const Result<LookupTable> table = content ? mapping::readLookupFile(fileName, *content)
-                                              : content.error();
+    if (!content)
+        return importTable(fileName, content.error());
+    decodeImportedFile(this, fileName, *content, [this, fileName](const QByteArray &text) {
+        importTable(fileName, mapping::readLookupFile(fileName, text));
+    });
+}
+
+void LookupTablesPage::importTable(const QString &fileName, const Result<LookupTable> &table)
+{
     if (!table) {
         return m_bar->show(MessageBar::Kind::Error, tr("Nothing was imported."),
                            u"%1: %2"_s.arg(fileName, table.error().message));

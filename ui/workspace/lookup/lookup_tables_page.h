@@ -84,6 +84,7 @@ private:
     void renameTable();
     void removeTable();
     void chooseImport();
+    void importTable(const QString &fileName, const Result<LookupTable> &table);
     void chooseExport();
     void editCurrent(const std::function<void(Draft &)> &edit, const QString &what);
     void change(const Drafts &drafts, int row, const QString &what);

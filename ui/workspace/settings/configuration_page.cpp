@@ -12,6 +12,7 @@
 #include "ui/common/widgets/conflict_notice.h"
 #include "ui/common/widgets/elided_label.h"
 #include "ui/common/widgets/empty_state.h"
+#include "ui/common/widgets/encoding_question.h"
 #include "ui/common/widgets/link_button.h"
 #include "ui/common/widgets/message_bar.h"
 #include "ui/common/widgets/text.h"
@@ -334,8 +335,15 @@ void ConfigurationPage::chooseImport()
         this, tr("Import configuration map"), {}, tr("Properties (*.properties);;All files (*)"));
     if (fileName.isEmpty())
         return;
-    if (const QString problem = importFile(fileName); !problem.isEmpty())
-        m_bar->show(MessageBar::Kind::Error, tr("Nothing was imported."), problem);
+    const auto showProblem = [this](const QString &problem) {
+        if (!problem.isEmpty())
+            m_bar->show(MessageBar::Kind::Error, tr("Nothing was imported."), problem);
+    };
+    QFile file(fileName);
+    if (!file.open(QIODevice::ReadOnly))
+        return showProblem(tr("%1 cannot be read: %2").arg(fileName, file.errorString()));
+    decodeImportedFile(this, fileName, file.readAll(),
+                       [=, this](const QByteArray &text) { showProblem(importText(text)); });
 }
 
 void ConfigurationPage::chooseExport()
@@ -350,12 +358,9 @@ void ConfigurationPage::chooseExport()
                     problem);
 }
 
-QString ConfigurationPage::importFile(const QString &fileName)
+QString ConfigurationPage::importText(const QByteArray &utf8)
 {
-    QFile file(fileName);
-    if (!file.open(QIODevice::ReadOnly))
-        return tr("%1 cannot be read: %2").arg(fileName, file.errorString());
-    const Result<ConfigurationMap> read = readConfigurationFile(file.readAll());
+    const Result<ConfigurationMap> read = readConfigurationFile(utf8);
     if (!read)
         return read.error().message;
     ConfigurationMap map = m_model->map();

@@ -44,9 +44,9 @@ public:
     void discard() override;
     QUndoStack *undoStack() const override { return m_undo; }
 
-    /// Merges an OIE configuration map file into the table. Returns an error message, or an empty
+    /// Merges the text of a properties file into the table. Returns an error message, or an empty
     /// string on success.
-    QString importFile(const QString &fileName);
+    QString importText(const QByteArray &utf8);
     /// Writes the table in OIE's format. Returns an error message, or an empty string on success.
     QString exportFile(const QString &fileName) const;
 

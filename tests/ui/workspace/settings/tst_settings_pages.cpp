@@ -236,8 +236,7 @@ void tst_SettingsPages::importsAndExportsFiles()
 {
     ConfigurationPage page(m_workspace->engine().configuration());
     show(page);
-    QVERIFY(page.importFile(m_workspace->file(u"in.properties"_s, "# the lab\nhost = lab.test\n"))
-                .isEmpty());
+    QVERIFY(page.importText("# the lab\nhost = lab.test\n").isEmpty());
     auto *table = find<QTableView>(page, "configurationTable");
     QCOMPARE(table->model()->index(0, 2).data().toString(), u"the lab"_s);
     QVERIFY(page.isModified());
@@ -246,8 +245,7 @@ void tst_SettingsPages::importsAndExportsFiles()
     QFile file(out);
     QVERIFY(file.open(QIODevice::ReadOnly));
     QCOMPARE(file.readAll(), QByteArray("# the lab\nhost = lab.test\n"));
-    QVERIFY(
-        page.importFile(m_workspace->file(u"bad.properties"_s, "x=\\uZZZZ")).contains(u"Line 1"_s));
+    QVERIFY(page.importText("x=\\uZZZZ").contains(u"Line 1"_s));
     QVERIFY(!page.exportFile(u"/nowhere/at/all"_s).isEmpty());
 }
 
@@ -537,11 +535,11 @@ void tst_SettingsPages::editsWhileTheMapIsSavedStay()
 {
     ConfigurationPage page(m_workspace->engine().configuration());
     show(page);
-    QVERIFY(page.importFile(m_workspace->file(u"a"_s, "a=1\n")).isEmpty());
+    QVERIFY(page.importText("a=1\n").isEmpty());
     const ConfigurationMap saved{{u"a"_s, u"1"_s, {}}};
     page.save();
     page.undoStack()->undo();
-    QVERIFY(page.importFile(m_workspace->file(u"b"_s, "b=2\n")).isEmpty());
+    QVERIFY(page.importText("b=2\n").isEmpty());
     QVERIFY(waitForIdle());
     QCOMPARE(m_workspace->engine().configuration().configurationMap(), saved);
     QVERIFY(
