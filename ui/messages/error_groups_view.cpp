@@ -115,7 +115,7 @@ void ErrorGroupsView::showErrorTexts()
             ? tr("Warning [%1]: %2").arg(QString::fromUtf8(group.warning->code), example)
             : errorTextOf(group);
         topLevelItem(row)->setText(Error, text);
-        topLevelItem(row)->setToolTip(Error, text.toHtmlEscaped());
+        topLevelItem(row)->setToolTip(Error, text);
     }
 }
 

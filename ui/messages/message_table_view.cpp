@@ -7,6 +7,7 @@
 #include "ui/common/core/message_text.h"
 #include "ui/common/theme/fonts.h"
 #include "ui/common/theme/status_chip.h"
+#include "ui/common/theme/tool_tips.h"
 #include "ui/common/widgets/cell_delegates.h"
 #include "ui/common/widgets/header_state.h"
 #include "ui/common/widgets/mask_switch.h"
@@ -760,7 +761,7 @@ bool MessageTableView::viewportEvent(QEvent *event)
             if (!note.isEmpty()
                 && (connector->status != MessageStatus::Filtered || !connector->filteredBy.empty()))
                 text += u" · "_s + note;
-            QToolTip::showText(help->globalPos(), text, this);
+            QToolTip::showText(help->globalPos(), plainToolTip(text), this);
             return true;
         }
     }

@@ -51,7 +51,7 @@ void showOutlineRow(QTreeWidgetItem &item, const OutlineRow &row)
     item.setData(DetailColumn, IconColorTokenRole, int(color));
     item.setData(DetailColumn, TextColorTokenRole, int(color));
     for (const int column : {SectionColumn, DetailColumn})
-        item.setToolTip(column, description.join(u'\n').toHtmlEscaped());
+        item.setToolTip(column, description.join(u'\n'));
 }
 
 // Gives each row the width for its name, and puts the detail into what is left at the right.

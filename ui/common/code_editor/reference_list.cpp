@@ -168,7 +168,7 @@ void ReferenceList::addRow(QTreeWidgetItem *parent, size_t entry)
     auto *item = new QTreeWidgetItem(parent, QStringList{shown.title, shown.text});
     if (shown.kind == ReferenceEntry::Kind::Name)
         item->setFont(0, editorFont());
-    item->setToolTip(0, u"<p>%1</p>"_s.arg(shown.title.toHtmlEscaped()));
+    item->setToolTip(0, shown.title);
     item->setData(0, insertedCodeRole, shown.code);
     item->setData(0, entryIndexRole, qulonglong(entry));
 }

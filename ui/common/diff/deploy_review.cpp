@@ -235,7 +235,7 @@ private:
                                                      : tr("%1 places").arg(places.size());
             auto *row = new QTreeWidgetItem(tree, QStringList{kindLabel(key.first), target, users});
             for (const int column : {1, 2})
-                row->setToolTip(column, u"<p>%1</p>"_s.arg(row->text(column).toHtmlEscaped()));
+                row->setToolTip(column, row->text(column));
             if (key.first <= ChannelAccess::Kind::MovesFiles)
                 row->setIcon(0, icon(u"warning"_s, Token::Warning));
             if (places.size() == 1)
@@ -243,7 +243,7 @@ private:
 
             for (const QString &place : places) {
                 auto *child = new QTreeWidgetItem(row, QStringList{{}, {}, place});
-                child->setToolTip(2, u"<p>%1</p>"_s.arg(place.toHtmlEscaped()));
+                child->setToolTip(2, place);
             }
         }
 

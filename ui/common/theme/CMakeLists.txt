@@ -17,4 +17,5 @@ millrace_add_module(millrace_ui_theme AUTOMOC COLD
         style_painting.cpp
         theme.cpp
         tokens.cpp
+        tool_tips.cpp
 )

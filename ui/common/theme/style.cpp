@@ -120,6 +120,7 @@ void paintFocusRing(QPainter *painter, const QRect &rect, const QColor &color, d
 Style::Style() : QProxyStyle(QStyleFactory::create(u"Fusion"_s))
 {
     new FocusPainter(this);
+    new CellToolTips(this);
 }
 
 void Style::polish(QWidget *widget)
@@ -720,3 +721,4 @@ void Style::drawComplexControl(ComplexControl control, const QStyleOptionComplex
 } // namespace millrace::ui
 
 #include "moc_style.cpp"
+#include "ui/common/theme/tool_tips.h"

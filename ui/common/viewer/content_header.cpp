@@ -5,6 +5,7 @@
 #include "ui/common/core/message_text.h"
 #include "ui/common/theme/fonts.h"
 #include "ui/common/theme/tokens.h"
+#include "ui/common/theme/tool_tips.h"
 #include "ui/common/viewer/pane_panels.h"
 #include "ui/common/viewer/pane_tools.h"
 #include "ui/common/widgets/elided_label.h"
@@ -143,7 +144,7 @@ void ContentHeader::showDescription()
     m_type->setText(shown.isEmpty() ? m_typeText : shown.join(u" · "_s));
     QStringList parts{m_verdict, m_detail, m_typeText, m_typeToolTip}; // The label may be elided.
     parts.removeAll(QString());
-    m_type->setToolTip(parts.join(u" · "_s));
+    m_type->setToolTip(plainToolTip(parts.join(u" · "_s)));
 }
 
 void ContentHeader::resizeEvent(QResizeEvent *event)

@@ -209,7 +209,7 @@ void SampleList::fillRow(QTreeWidgetItem *row, const QStringList &texts, const Q
     for (const Column column : {Name, Origin, Outcome})
         row->setText(column, texts[column].simplified());
     for (const Column column : {Name, Outcome})
-        row->setToolTip(column, u"<p>%1</p>"_s.arg(row->text(column).toHtmlEscaped()));
+        row->setToolTip(column, row->text(column));
 
     const bool isPlain = color == Token::Good || color == Token::Accent;
     row->setIcon(Name, icon(symbol, color));

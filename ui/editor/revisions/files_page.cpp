@@ -270,7 +270,7 @@ void FilesPage::reload()
         for (const FolderIssue &issue : m_status.issues) {
             auto *row = new QTreeWidgetItem(m_table,
                                             QStringList{issueName(issue), issueTexts(issue).first});
-            row->setToolTip(0, issue.path.toHtmlEscaped());
+            row->setToolTip(0, issue.path);
             row->setData(
                 1, TextColorTokenRole,
                 int(issue.kind == FolderIssue::Kind::Error ? Token::Error : Token::Warning));

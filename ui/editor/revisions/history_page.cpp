@@ -324,7 +324,7 @@ void HistoryPage::describeRevision(size_t row)
     const auto show = [this, row](const std::vector<authoring::SettingDifference> &changes) {
         if (QTreeWidgetItem *item = m_table->topLevelItem(int(row)); item && !changes.empty()) {
             item->setText(changeColumn, changedPartsText(changes));
-            item->setToolTip(changeColumn, item->text(changeColumn).toHtmlEscaped());
+            item->setToolTip(changeColumn, item->text(changeColumn));
         }
         describeRevision(row + 1);
     };

@@ -626,7 +626,7 @@ QVariant SampleTreeModel::data(const QModelIndex &index, int role) const
                           field(index).path, value.data().toString(),
                           value.data(LabelRole).toString()};
         lines.removeAll(QString());
-        return u"<p style=\"white-space:pre-wrap\">%1</p>"_s.arg(lines.join(u'\n').toHtmlEscaped());
+        return lines.join(u'\n');
     }
     return ContentTreeModel::data(index, role);
 }

@@ -281,15 +281,14 @@ QVariant StepListModel::data(const QModelIndex &index, int role) const
         const QString warnings = warningsOf(row);
         if (const QString text = index.data().toString();
             index.column() > 0 && !text.isEmpty() && !problem && warnings.isEmpty())
-            return u"<p style=\"white-space:pre-wrap\">%1</p>"_s.arg(text.toHtmlEscaped());
+            return text;
         QStringList lines{row.number + u' ' + stepKindName(row.kind), row.title, row.summary,
                           problem       ? problem->text
                               : outcome ? outcome->text
                                         : QString()};
         lines << warnings;
         lines.removeDuplicates();
-        return u"<p style=\"white-space:pre-wrap\">%1</p>"_s.arg(
-            lines.join(u'\n').trimmed().toHtmlEscaped());
+        return lines.join(u'\n').trimmed();
     }
     case Qt::AccessibleTextRole: return index.column() > 0 ? index.data() : accessibleText(row);
     case SummaryRole: return row.summary;

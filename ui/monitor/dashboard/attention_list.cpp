@@ -465,7 +465,7 @@ void AttentionList::refresh()
         line->setData(HowMany, TextColorTokenRole,
                       int(item.failed > 0 ? Token::Error : Token::Warning));
         for (const int column : {What, Why}) // As rich text, a long reason is wrapped.
-            line->setToolTip(column, u"<qt>%1</qt>"_s.arg(line->text(column).toHtmlEscaped()));
+            line->setToolTip(column, line->text(column));
         line->setToolTip(When, dateAndTime(item.since));
     }
 

@@ -39,7 +39,7 @@ QTreeWidget *makeConsentList(const std::vector<UnisolatedCode> &code, QWidget *p
         item->setText(1,
                       hasUses ? each.directUses.join(u", "_s)
                               : ConsentDialogTr::tr("None was found, but some cannot be detected"));
-        item->setToolTip(1, u"<p>%1</p>"_s.arg(item->text(1).toHtmlEscaped()));
+        item->setToolTip(1, item->text(1));
         if (hasUses)
             item->setIcon(1, icon(u"warning"_s, Token::Warning));
     }

@@ -88,8 +88,7 @@ void EndpointTree::showList(const EndpointList &list, const QStringList &links,
         QTreeWidgetItem *item = m_items[at];
         const auto setCell = [item](Column column, const QString &text, const QString &whole) {
             item->setText(column, text);
-            item->setToolTip(column,
-                             whole.isEmpty() ? whole : u"<p>%1</p>"_s.arg(whole.toHtmlEscaped()));
+            item->setToolTip(column, whole);
         };
         const EndpointLabels labels(list.rows[at], list, channels);
         const EndpointLabels::Detail detail = labels.detail();

@@ -107,7 +107,7 @@ void ServerChannelTable::setChannels(const std::vector<ServerChannel> &channels,
                                                          isUnfinished(channel.push)
                                                              ? tr("Push unfinished")
                                                              : syncText(channel.sync)});
-            item->setToolTip(Name, channel.name.toHtmlEscaped());
+            item->setToolTip(Name, channel.name);
             const bool isProblem = isUnfinished(channel.push)
                 || channel.sync == SyncState::Unreadable || channel.sync == SyncState::ChangedBoth;
             const bool isChanged = channel.sync == SyncState::ChangedHere

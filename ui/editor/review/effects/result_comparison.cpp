@@ -52,7 +52,7 @@ void setCell(QTreeWidgetItem *item, int column, const QString &text)
     constexpr qsizetype longestName = 32;
     const bool isName = column < 2 && text.size() > longestName; // Those columns fit their text.
     item->setText(column, isName ? QString(u'…' + text.right(longestName)) : text);
-    item->setToolTip(column, u"<p>%1</p>"_s.arg(text.toHtmlEscaped()));
+    item->setToolTip(column, text);
 }
 
 // A changed field is in each later stage too. Only the last one is what a receiver gets.

@@ -230,7 +230,7 @@ QTreeWidgetItem *ReviewView::addRow(QTreeWidgetItem *parent, const QString &text
 {
     auto *item = new QTreeWidgetItem(parent ? parent : m_list->invisibleRootItem(),
                                      QStringList(text.section(u'\n', 0, 0)));
-    item->setToolTip(0, u"<p>%1</p>"_s.arg(text.toHtmlEscaped()));
+    item->setToolTip(0, text);
     item->setData(0, reviewRowRole, int(m_rows.size()));
     if (row.review >= 0)
         item->setData(0, reviewChannelRole, m_reviews[size_t(row.review)].edited.channel.id);

@@ -155,7 +155,7 @@ QTreeWidgetItem *addTraceRow(QTreeWidgetItem *parent, const TracedMessage &messa
     item->setData(TraceView::Name, TracedMessageRole, message.summary.messageId);
     item->setData(TraceView::Name, TracedRowRole,
                   u"%1/%2/%3"_s.arg(message.channelId).arg(message.summary.messageId).arg(name));
-    item->setToolTip(TraceView::Name, name.toHtmlEscaped());
+    item->setToolTip(TraceView::Name, name);
     item->setText(TraceView::Received, shortTime(start));
     item->setToolTip(TraceView::Received, utcTime(start));
     item->setData(TraceView::Received, TextColorTokenRole, int(Token::Text2));
@@ -269,7 +269,7 @@ void TraceView::addMessage(const MessageTrace &trace, int index, int senderLane,
                                 connector.receivedDate, lane.end);
         lane.item->setText(Status, messageStatusLabel(connector.status));
         lane.item->setData(Status, StatusRole, int(connector.status));
-        lane.item->setToolTip(Status, connectorNote(connector).toHtmlEscaped());
+        lane.item->setToolTip(Status, connectorNote(connector));
         const size_t at = m_lanes.size();
         m_lanes.push_back(lane);
         if (!isSource) {
