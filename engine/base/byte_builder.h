@@ -50,6 +50,9 @@ public:
         m_used += total;
     }
 
+    /// Keeps only the first `size` bytes, of which there must be that many.
+    void truncate(qsizetype size) { m_used = size; }
+
     qsizetype size() const { return m_used; }
     /// Returns the bytes written so far. The view is valid until the next append.
     QByteArrayView view() const { return QByteArrayView(m_start, m_used); }

@@ -49,13 +49,19 @@ struct Er7ReadOptions
 /// segment consists only of separators.
 Result<QByteArray> er7ToXml(const QByteArray &message, const Er7ReadOptions &options);
 
-/// Converts XML to ER7. Fails with Invalid, giving line and column, for malformed XML or a field
+/// What a line feed in a value means to the sender and the receiver of a message.
+enum class LineFeeds { EndSegments, AreText };
+
+/// Converts XML to ER7. A field separator or line break in a value is escaped if another value of
+/// its segment follows. Fails with Invalid, giving line and column, for malformed XML or a field
 /// name without a valid number.
-Result<QByteArray> xmlToEr7(const QByteArray &xml, const QByteArray &segmentDelimiter);
+Result<QByteArray> xmlToEr7(const QByteArray &xml, const QByteArray &segmentDelimiter,
+                            LineFeeds lineFeeds = LineFeeds::EndSegments);
 /// Predicts what OIE writes instead of xmlToEr7(), with its defects. Returns nothing unless `xml`
 /// is a whole message that xmlToEr7() accepts.
 std::optional<QByteArray> er7AsInOie(const QByteArray &xml, const QByteArray &segmentDelimiter);
 /// Returns what xmlToEr7() would make of `xml.toText()`, or nothing if the document is unusual.
-std::optional<QByteArray> lazyXmlToEr7(const LazyXml &xml, const QByteArray &segmentDelimiter);
+std::optional<QByteArray> lazyXmlToEr7(const LazyXml &xml, const QByteArray &segmentDelimiter,
+                                       LineFeeds lineFeeds = LineFeeds::EndSegments);
 
 } // namespace millrace

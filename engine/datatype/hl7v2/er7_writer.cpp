@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <array>
 #include <optional>
+#include <utility>
 
 namespace millrace {
 
@@ -34,8 +35,9 @@ QByteArray firstTextOf(QByteArrayView document, QByteArrayView name)
 class Er7Writer
 {
 public:
-    Er7Writer(QByteArrayView segmentDelimiter, qsizetype expectedSize)
-        : m_segmentDelimiter(segmentDelimiter), m_out(expectedSize)
+    Er7Writer(QByteArrayView segmentDelimiter, qsizetype expectedSize,
+              LineFeeds lineFeeds = LineFeeds::EndSegments)
+        : m_segmentDelimiter(segmentDelimiter), m_lineFeeds(lineFeeds), m_out(expectedSize)
     {}
 
     void setFieldDelimiter(const QByteArray &delimiter) { m_fieldDelimiter = delimiter; }
@@ -59,12 +61,16 @@ private:
     void separateField();
     void startPart(int &last, const PartName &part);
     void separate(int dots, int skipped);
+    bool endsField(QByteArrayView value) const;
+    void escapeEarlierValue();
 
     const QByteArrayView m_segmentDelimiter;
+    const LineFeeds m_lineFeeds;
     QByteArray m_fieldDelimiter = "|";
     QByteArray m_componentDelimiter = "^";
     QByteArray m_repetitionDelimiter = "~";
     QByteArray m_subcomponentDelimiter = "&";
+    QByteArray m_escapeCharacter = "\\";
 
     ByteBuilder m_out;
     int m_depth = 0; // The number of open elements.
@@ -81,6 +87,9 @@ private:
     int m_subcomponent = 0;
     std::optional<qsizetype> m_encodingStart; // in MSH.2: where its text begins in m_out
     bool m_inSeparatorField = false; // in MSH.1
+    // Where in m_out the last value of this segment is, if it has a field separator or a line
+    // break. A script may append fields or segments that way, so only a later value makes it text.
+    std::optional<std::pair<qsizetype, qsizetype>> m_unescapedValue;
 };
 
 bool Er7Writer::startElement(QByteArrayView name, const PartName &part)
@@ -122,6 +131,7 @@ void Er7Writer::startSegment(QByteArrayView name)
             m_out.append(m_segmentDelimiter);
     }
     m_out.append(name);
+    m_unescapedValue.reset();
     m_fieldWritten = false;
     m_pending = 1;
     m_fieldName.clear();
@@ -211,6 +221,7 @@ void Er7Writer::endElement(QByteArrayView name)
         return;
     }
 
+    m_unescapedValue.reset();
     if (--m_openSegments == 0)
         m_segmentDepth = 0;
     // As in OIE, an empty segment gets a field separator unless it follows a part.
@@ -235,7 +246,44 @@ void Er7Writer::text(QByteArrayView text)
     }
     if (m_openSegments > 1 && !m_fieldWritten) // The text follows the name of a nested segment.
         separate(0, 0);
+
+    // One value can arrive as several pieces of text.
+    const bool continuesValue = m_unescapedValue && m_unescapedValue->second == m_out.size();
+    if (m_unescapedValue && !continuesValue && !text.trimmed().isEmpty())
+        escapeEarlierValue();
+
+    const qsizetype begin = continuesValue ? m_unescapedValue->first : m_out.size();
     m_out.append(text);
+    const bool isValue = m_field > 0 && !m_inSeparatorField && !m_encodingStart;
+    const bool isFirst = isValue && !m_unescapedValue && endsField(text);
+    if (continuesValue || isFirst)
+        m_unescapedValue = {begin, m_out.size()};
+}
+
+bool Er7Writer::endsField(QByteArrayView value) const
+{
+    const char separator = m_fieldDelimiter.front();
+    const char lineFeed = m_lineFeeds == LineFeeds::EndSegments ? '\n' : '\r';
+    return std::ranges::any_of(value, [&](char c) {
+        return c == '\r' || c == lineFeed || (c == separator && value.contains(m_fieldDelimiter));
+    });
+}
+
+void Er7Writer::escapeEarlierValue()
+{
+    const auto [begin, end] = *std::exchange(m_unescapedValue, std::nullopt);
+    const QByteArray after = m_out.view().sliced(end).toByteArray();
+    const QByteArray lineBreak = m_escapeCharacter + ".br" + m_escapeCharacter;
+    const QByteArray separator = m_escapeCharacter + 'F' + m_escapeCharacter;
+
+    QByteArray value = m_out.view().sliced(begin, end - begin).toByteArray();
+    value.replace(m_fieldDelimiter, separator).replace("\r\n", "\r").replace('\r', lineBreak);
+    if (m_lineFeeds == LineFeeds::EndSegments)
+        value.replace('\n', lineBreak);
+
+    m_out.truncate(begin);
+    m_out.append(value);
+    m_out.append(after);
 }
 
 void Er7Writer::adoptDelimiters(QByteArrayView encodingCharacters)
@@ -251,6 +299,7 @@ void Er7Writer::adoptDelimiters(QByteArrayView encodingCharacters)
         return;
     m_componentDelimiter = characters[0].toByteArray();
     m_repetitionDelimiter = characters[1].toByteArray();
+    m_escapeCharacter = characters[2].toByteArray();
     m_subcomponentDelimiter = characters[3].toByteArray();
 }
 
@@ -264,7 +313,8 @@ bool Er7Writer::copy(const Er7View &view, XmlPart content)
     if (content.kind == Er7View::Message || content.kind == Er7View::Text
         || content.source.size() >= PartName::maxNumber || read.field != m_fieldDelimiter
         || read.component != m_componentDelimiter || !agrees(read.repetition, m_repetitionDelimiter)
-        || !agrees(read.subcomponent, m_subcomponentDelimiter) || m_inSeparatorField)
+        || !agrees(read.subcomponent, m_subcomponentDelimiter) || m_inSeparatorField
+        || m_unescapedValue)
         return false;
     if (content.kind == Er7View::Segment) {
         const qsizetype fields = findDelimiter(content.source, read.field);
@@ -282,8 +332,8 @@ bool Er7Writer::copy(const Er7View &view, XmlPart content)
 class LazyEr7Writer final : public LazyXml::Visitor
 {
 public:
-    LazyEr7Writer(QByteArrayView segmentDelimiter, qsizetype expectedSize)
-        : m_writer(segmentDelimiter, expectedSize)
+    LazyEr7Writer(QByteArrayView segmentDelimiter, qsizetype expectedSize, LineFeeds lineFeeds)
+        : m_writer(segmentDelimiter, expectedSize, lineFeeds)
     {}
 
     void start(QByteArrayView name) override
@@ -409,9 +459,10 @@ void adoptDelimitersOf(const QByteArray &xml, Er7Writer &writer)
 
 } // namespace
 
-Result<QByteArray> xmlToEr7(const QByteArray &xml, const QByteArray &segmentDelimiter)
+Result<QByteArray> xmlToEr7(const QByteArray &xml, const QByteArray &segmentDelimiter,
+                            LineFeeds lineFeeds)
 {
-    Er7Writer writer(segmentDelimiter, xml.size() / 2);
+    Er7Writer writer(segmentDelimiter, xml.size() / 2, lineFeeds);
     adoptDelimitersOf(xml, writer);
 
     using Token = XmlReader::Token;
@@ -460,9 +511,10 @@ std::optional<QByteArray> er7AsInOie(const QByteArray &xml, const QByteArray &se
     return writer.take();
 }
 
-std::optional<QByteArray> lazyXmlToEr7(const LazyXml &xml, const QByteArray &segmentDelimiter)
+std::optional<QByteArray> lazyXmlToEr7(const LazyXml &xml, const QByteArray &segmentDelimiter,
+                                       LineFeeds lineFeeds)
 {
-    LazyEr7Writer writer(segmentDelimiter, xml.contentBytes());
+    LazyEr7Writer writer(segmentDelimiter, xml.contentBytes(), lineFeeds);
     xml.visit(writer);
     return writer.take();
 }

@@ -79,7 +79,7 @@ Result<QByteArray> Hl7v2DataType::deserialize(const QByteArray &serialized) cons
 {
     if (m_properties.strictWriting)
         return v2XmlToEr7(serialized, *m_properties.strictWriting);
-    return xmlToEr7(serialized, m_properties.writtenDelimiter);
+    return xmlToEr7(serialized, m_properties.writtenDelimiter, m_properties.writtenLineFeeds);
 }
 
 std::optional<Diagnostic> Hl7v2DataType::warningInReading(const QByteArray &content) const
@@ -113,7 +113,7 @@ Result<QByteArray> Hl7v2DataType::deserializeLazy(const LazyXml &xml) const
 {
     std::optional<QByteArray> er7 = m_properties.strictWriting
         ? std::nullopt
-        : lazyXmlToEr7(xml, m_properties.writtenDelimiter);
+        : lazyXmlToEr7(xml, m_properties.writtenDelimiter, m_properties.writtenLineFeeds);
     return er7 ? *std::move(er7) : DataType::deserializeLazy(xml);
 }
 

@@ -215,6 +215,8 @@ Result<Hl7v2Properties> Hl7v2Properties::from(const PropertyTree &tree)
                              "serializationProperties/useStrictValidation");
     p.strictWriting = strict("deserializationProperties/useStrictParser",
                              "deserializationProperties/useStrictValidation");
+    if (tree.flag(lineFeedsAreTextKey, false))
+        p.writtenLineFeeds = LineFeeds::AreText;
     p.namespaces = namespacesFrom(tree);
     p.reading.handleRepetitions = tree.flag("serializationProperties/handleRepetitions", true);
     p.reading.handleSubcomponents = tree.flag("serializationProperties/handleSubcomponents", true);

@@ -44,8 +44,13 @@ struct Hl7v2ValidationProperties
 /// The settings of the HL7 v2 data type. A plain value.
 struct Hl7v2Properties
 {
+    /// Not a setting: a transformer sets this flag in its outbound type if its inbound type does
+    /// not convert line breaks.
+    static constexpr char lineFeedsAreTextKey[] = "deserializationProperties/lineFeedsAreText";
+
     Er7ReadOptions reading; ///< From `<serializationProperties>`.
     QByteArray writtenDelimiter = "\r"; ///< From `<deserializationProperties>`.
+    LineFeeds writtenLineFeeds = LineFeeds::EndSegments; ///< See `lineFeedsAreTextKey`.
     std::optional<Hl7Validation> strictReading; ///< Set if the strict parser serializes.
     std::optional<Hl7Validation> strictWriting; ///< Set if the strict parser deserializes.
     Namespaces namespaces = Namespaces::Keep; ///< Applies only to the strict parser.

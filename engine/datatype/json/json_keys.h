@@ -5,8 +5,9 @@
 
 namespace millrace {
 
-/// Returns whether an object in the UTF-8 text `json` has the same key twice, which RFC 8259,
-/// section 4 allows. The result for malformed text is unspecified. Reentrant.
+/// Returns whether an object in the UTF-8 text `json` has the same key twice with different
+/// values, which RFC 8259, section 4 allows. The result for malformed text is unspecified.
+/// Reentrant.
 bool hasRepeatedJsonKey(QByteArrayView json);
 
 } // namespace millrace

@@ -327,13 +327,16 @@ std::vector<DiagnosticType> portabilityNotes()
                     "with let inside the loop."}}},
         {.code = "oie-xml-assignment",
          .category = DiagnosticCategory::Portability,
-         .meaning = "OIE ignores this assignment to XML, fails on it, or replaces another node.",
-         .remedy = "Call `setChildren()` on the element.",
+         .meaning = "OIE ignores this assignment to XML, fails on it, replaces another node, or "
+                    "writes `undefined` or `null`.",
+         .remedy = "Call `setChildren()` on the element. Give a missing value a default, as in "
+                   "`codes[key] || ''`.",
          .texts = {{"missing-parent",
                     "OIE ignores an assignment by index if the parent is missing."},
                    {"element",
                     "In this list, OIE replaces the element itself with the text. Use "
                     "setChildren()."},
+                   {"null", "OIE writes the word undefined or null here. Assign '' instead."},
                    {"text", "OIE ignores an assignment to a text node. Use setChildren()."},
                    {"missing-child",
                     "OIE fails on an assignment to a child that does not exist. Use "

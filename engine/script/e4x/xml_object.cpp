@@ -414,6 +414,10 @@ std::optional<XmlValue> toXmlValue(JSContext *ctx, JSValueConst value)
         return XmlValue(XmlRef(node));
     if (XmlList *list = listOf(value))
         return XmlValue(XmlListRef(list));
+    if (JS_IsUndefined(value) || JS_IsNull(value)) {
+        E4xState::of(ctx).pool().noteDifference("oie-xml-assignment/null"_code);
+        return XmlValue(std::string());
+    }
     std::optional<std::string> text = toText(ctx, value);
     if (!text)
         return std::nullopt;

@@ -30,8 +30,8 @@ void refreshValue(JSValueConst value, XmlReach reach = XmlReach::Items);
 /// Returns the node of an XML object or of a list with one item; otherwise null.
 XmlNode *singleNodeOf(JSValueConst value);
 
-/// Converts a value for assignment. Anything other than XML becomes text. Returns nullopt with an
-/// exception pending on failure.
+/// Converts a value for assignment. Anything other than XML becomes text, which is empty for
+/// `undefined` and null. Returns nullopt with an exception pending on failure.
 std::optional<XmlValue> toXmlValue(JSContext *ctx, JSValueConst value);
 
 /// Creates the object in which a filter predicate looks up names. Call setScopeItem() for each
