@@ -7,6 +7,7 @@
 #include "ui/common/theme/icons.h"
 #include "ui/common/theme/style_painting.h"
 #include "ui/common/theme/tokens.h"
+#include "ui/common/theme/tool_tips.h"
 
 #include <QAbstractItemView>
 #include <QAbstractSpinBox>
@@ -721,4 +722,3 @@ void Style::drawComplexControl(ComplexControl control, const QStyleOptionComplex
 } // namespace millrace::ui
 
 #include "moc_style.cpp"
-#include "ui/common/theme/tool_tips.h"
