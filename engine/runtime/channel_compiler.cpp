@@ -2,7 +2,6 @@
 #include "engine/runtime/channel_compiler.h"
 
 #include "engine/authoring/mapping/csv_rows.h"
-#include "engine/authoring/mapping/functions_step.h"
 #include "engine/authoring/mapping/table_problems.h"
 #include "engine/base/literals.h"
 #include "engine/channel/reprocessing/stored_content.h"
@@ -39,40 +38,6 @@ std::vector<ChannelProblem> scriptPathWarnings(const ChannelConfig &config,
     for (ChannelProblem &problem : all)
         problem.diagnostic = diagnostic("unmapped-path/jvm"_code, problem.diagnostic.arguments);
     return all;
-}
-
-// The table functions of an earlier version give all their warnings one code.
-std::vector<ChannelProblem> checkTableLevels(const ChannelConfig &config,
-                                             const DiagnosticLevels &levels)
-{
-    const DiagnosticLevel effective = levels.levelOf(diagnostic("mapping-table"_code));
-    QStringList ignored;
-    for (const DiagnosticCode code :
-         {"flattened-value"_code, "irregular-row"_code, "missing-value"_code, "several-values"_code,
-          "unconverted-value"_code}) {
-        if (levels.chosen.contains(code.name) && levels.levelOf(diagnostic(code)) != effective)
-            ignored << QString::fromLatin1(code.name);
-    }
-    if (ignored.isEmpty())
-        return {};
-
-    const Diagnostic found = diagnostic("outdated-table/level"_code, {ignored.join(u", "_s)});
-    const auto passesNoCode = [](const ScriptElement &step) {
-        return authoring::mapping::isFunctionsStep(step.properties)
-            && step.properties.value("script").contains("Mapping.warn = function(text)");
-    };
-    std::vector<ChannelProblem> problems;
-    for (const ConnectorConfig *connector : runningConnectors(config)) {
-        const MetaDataId id = connector->metaDataId;
-        const QString where = describeConnector(*connector);
-        if (std::ranges::any_of(connector->transformer.steps, passesNoCode))
-            problems.push_back({found, {id, ProblemPart::Transformer}, where});
-        if (connector->responseTransformer
-            && std::ranges::any_of(connector->responseTransformer->steps, passesNoCode))
-            problems.push_back(
-                {found, {id, ProblemPart::ResponseTransformer}, u"Response of %1"_s.arg(where)});
-    }
-    return problems;
 }
 
 // Returns a channel that has nothing but the connector, if `xml` is the export of one.
@@ -216,8 +181,6 @@ std::vector<ChannelProblem> ChannelCompiler::check(const ChannelConfig &config) 
     std::ranges::move(checkMissingSecrets(config, services.connectors),
                       std::back_inserter(problems));
     std::ranges::move(authoring::mapping::checkTables(config.document),
-                      std::back_inserter(problems));
-    std::ranges::move(checkTableLevels(config, services.warningPolicy.levels()),
                       std::back_inserter(problems));
     std::ranges::move(scriptPathWarnings(config, services), std::back_inserter(problems));
     if (m_workspace.settings().portabilityWarnings && !isMadeForMillrace(config, services)) {

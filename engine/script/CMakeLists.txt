@@ -190,6 +190,7 @@ set(java_parts
     differences=trace/differences.js
     apiDifferences=trace/api_differences.js
     valueView=trace/value_view.js
+    tableChecks=host/table_checks.js
     javaClasses=java/classes.js
     oiePackages=host/oie_packages.js
     javaLang=java/lang.js

@@ -28,6 +28,17 @@ bool isOnlyForms(const ScriptElement &element)
     return !hasOwnScript(element) && std::ranges::all_of(childElements(element), isOnlyForms);
 }
 
+// Lets host/table_checks.js watch the functions of a mapping table, before they look at the
+// message. No line moves.
+QByteArray withTableWatch(QByteArray code)
+{
+    if (!definesTableFunctions(code))
+        return code;
+    const QByteArray call = "__steps.watchTable(Mapping, msg, sourceMap); ";
+    const qsizetype firstUse = code.lastIndexOf("\nMapping.inbound.expectTitles(");
+    return firstUse < 0 ? code + "\n;" + call : code.insert(firstUse + 1, call);
+}
+
 // Generates the code of the enabled rules or steps.
 Result<std::vector<ScriptFragment>, CompileError> elementFragments(
     const FilterTransformerSource &source, SourceLocation::Kind kind, const ScriptAccess &access)
@@ -44,7 +55,7 @@ Result<std::vector<ScriptFragment>, CompileError> elementFragments(
                                                : stepScript(elements[i], access);
         if (!code)
             return compileError(source.name, origin, code.error().message);
-        fragments.push_back({origin, *code, {}, isOnlyForms(elements[i])});
+        fragments.push_back({origin, withTableWatch(*code), {}, isOnlyForms(elements[i])});
     }
     return fragments;
 }

@@ -210,16 +210,12 @@ SampleVerdict sampleVerdict(const ChannelConfig &channel, const PreviewResult &r
             verdict.push_back(
                 {Kind::Error, error.position, error.text, error.position.location.toStored()});
     }
-    const Diagnostic noMessage = diagnostic("sample-without-message"_code);
     for (const PreviewOutput &output : result.outputs) {
         if (!output.error.isEmpty())
             verdict.push_back({Kind::Error,
                                {},
                                errorReason(output.error),
                                errorSignature(ParsedError::of(output.error))});
-        else if (output.messages.empty()
-                 && result.levels.levelOf(noMessage) != DiagnosticLevel::Off)
-            verdict.push_back(problemOfDiagnostic(Kind::Warning, sourceMetaDataId, noMessage));
         for (const Message &message : output.messages) {
             for (const ConnectorMessage &part : message.connectorMessages) {
                 if (const ConnectorConfig *connector = channel.connector(part.metaDataId))

@@ -9,15 +9,17 @@
 
 namespace millrace {
 
+/// Returns whether `script` is that of such a step, even if it has been edited.
+inline bool definesTableFunctions(const QByteArray &script)
+{
+    constexpr qsizetype titleBytes = 200;
+    return script.left(titleBytes).contains("// Functions for the steps of the mapping table.");
+}
+
 /// Returns 1 if `elements` begin with that step, and otherwise 0.
 inline int hiddenLeadingSteps(const std::vector<ScriptElement> &elements)
 {
-    constexpr qsizetype titleBytes = 200;
-    return !elements.empty()
-        && elements.front()
-               .properties.value("script")
-               .left(titleBytes)
-               .contains("// Functions for the steps of the mapping table.");
+    return !elements.empty() && definesTableFunctions(elements.front().properties.value("script"));
 }
 
 /// Returns the SourceLocation::index of the rule or step at `position`.

@@ -780,9 +780,6 @@ std::vector<DiagnosticType> scriptWarningRows()
                    {"letter-case",
                     "Upper case and Lower case from an earlier version can damage HL7 "
                     "formatting, without a warning: %1. Update the table."},
-                   {"level",
-                    "the level of %1 does not apply to a table from an earlier version. Update "
-                    "the table."},
                    {"lost-values",
                     "rows from version 1.1 can drop repetitions, components, rows or "
                     "digits, or fail to convert a value, without a warning: %1. Update the "

@@ -368,10 +368,6 @@ std::vector<DiagnosticType> sampleWarningRows()
          .texts = {{"number", "%1 is not a number such as 5.9"},
                    {"date", "%1 is not a date of the form YYYYMMDD[HHMMSS]"},
                    {"time", "%1 is not a time of the form HHMM[SS]"}}},
-        {.code = "sample-without-message",
-         .category = DiagnosticCategory::Sample,
-         .meaning = "A sample was split as a batch, and had no message.",
-         .texts = {{"", "The sample gave no message."}}},
         {.code = "repetition-filtered",
          .category = DiagnosticCategory::Sample,
          .meaning = "A filter accepts a sample, but rejects the "

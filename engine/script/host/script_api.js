@@ -123,6 +123,8 @@ kit.warnOnce = (text) => {
     if (native.isFirstReport(text + base.globalThis.connector + new kit.builtIns.Error().stack))
         logger.warn(text);
 };
+let loadedTableChecks = null;
+const tableChecks = () => loadedTableChecks ??= native.part('tableChecks')(kit);
 const __steps = Object.freeze({
     // Returns the `length` that a Rule Builder compares with 0. As in OIE, that of a Java string is
     // a method, and that of XML is a list of children.
@@ -138,17 +140,9 @@ const __steps = Object.freeze({
         return length;
     },
     next: native.nextStep,
-    // For the functions of a mapping table, which are saved with the channel. `text` may begin
-    // with the row's target and a colon. Tables up to version 1.3 give no code. `value`, which
-    // is optional, comes from the message, and so is a confidential argument.
-    warn(text, code = 'mapping-table', value = '') {
-        const values = value ? [String(value).slice(0, 60)] : [];
-        const [row, ...rest] = String(text).split(': ');
-        if (rest.length > 0)
-            native.warn(code + '/row', row, rest.join(': '), ...values);
-        else
-            native.warn(code, text, ...values);
-    },
+    // For the functions of a mapping table, which are saved with the channel.
+    warn: (text, code, value) => tableChecks().warn(text, value),
+    watchTable: (mapping, root, sourceMap) => tableChecks().watch(mapping, root, sourceMap),
     // Creates the missing parents on the path `keys`: elements in XML, otherwise arrays and
     // objects.
     makeParents(root, keys) {

@@ -179,11 +179,9 @@ bool isCheckedAgainByCopy(const Diagnostic &warning, MetaDataId connector)
 
     // These can come from the source connector or the splitting of a batch, which a copy bypasses.
     constexpr DiagnosticCode ofReceiving[] = {
-        "changed-header"_code,      "channel-operation-failed"_code,
-        "charset-mismatch"_code,    "file-operation-failed"_code,
-        "routing-error-read"_code,  "unclosed-quote"_code,
-        "undeclared-utf8"_code,     "unread-batch"_code,
-        "unset-reply-variable"_code};
+        "changed-header"_code,        "channel-operation-failed"_code, "charset-mismatch"_code,
+        "file-operation-failed"_code, "routing-error-read"_code,       "unclosed-quote"_code,
+        "undeclared-utf8"_code,       "unset-reply-variable"_code};
     return connector != sourceMetaDataId
         || std::ranges::none_of(ofReceiving, [&](DiagnosticCode code) { return warning.is(code); });
 }
