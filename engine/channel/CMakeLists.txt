@@ -110,8 +110,10 @@ millrace_add_module(millrace_channel
         validation/template_index.cpp
         validation/variable_uses.cpp
         wait_graph.cpp
+        warnings/incomplete_input.cpp
         warnings/late_warnings.cpp
         warnings/message_warnings.cpp
+        warnings/payload_structure.cpp
         warnings/recorded_failure.cpp
         warnings/send_checks.cpp
         warnings/split_segments.cpp

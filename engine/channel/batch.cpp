@@ -10,6 +10,7 @@
 #include "engine/channel/scripts/script_contexts.h"
 #include "engine/channel/scripts/script_splitter.h"
 #include "engine/channel/spi/decoded_text.h"
+#include "engine/channel/warnings/incomplete_input.h"
 #include "engine/channel/warnings/message_warnings.h"
 #include "engine/text/byte_order_mark.h"
 
@@ -56,6 +57,8 @@ public:
     }
 
     void annotate(RawMessage &message) const override { m_splitter->annotate(message); }
+    std::optional<DroppedInput> dropped() const override { return m_splitter->dropped(); }
+    std::optional<qint64> headerLines() const override { return m_splitter->headerLines(); }
 
 private:
     const std::unique_ptr<BatchSplitter> m_splitter;
@@ -169,6 +172,40 @@ private:
     qint64 m_bytesRead = 0;
 };
 
+// Passes another source on, and notes what is needed to tell whether the input is complete.
+class ObservedInput final : public ByteSource
+{
+public:
+    ObservedInput(ByteSource &source, const CompiledChannel &compiled) : m_source(source)
+    {
+        if (checksEnvelopes(compiled))
+            m_scanner.emplace();
+    }
+
+    Result<qsizetype> read(char *buffer, qsizetype size) override
+    {
+        ASSIGN_OR_RETURN(const qsizetype length, m_source.read(buffer, size));
+        if (m_start)
+            m_start->append(buffer, std::min(length, maxKeptInputBytes - m_start->size()));
+        if (m_scanner && length > 0)
+            m_scanner->add({buffer, length});
+        else if (m_scanner)
+            m_envelope = std::exchange(m_scanner, std::nullopt)->finish();
+        return length;
+    }
+
+    // Is empty until the end has been read.
+    const EnvelopeReport &envelope() const { return m_envelope; }
+    // Returns what has been read, and stops keeping it.
+    QByteArray takeStart() { return std::exchange(m_start, std::nullopt).value_or(QByteArray()); }
+
+private:
+    ByteSource &m_source;
+    std::optional<EnvelopeScanner> m_scanner;
+    EnvelopeReport m_envelope;
+    std::optional<QByteArray> m_start = QByteArray();
+};
+
 // Tells a waiting sender that its batch exceeds a limit. Without a reply, it would send the batch
 // again and again, repeating the messages before the failure each time.
 void refuseBatch(const CompiledChannel &compiled, const QByteArray &firstMessage,
@@ -209,13 +246,6 @@ void reportBrokenBatch(const CompiledChannel &compiled, const RawMessage &envelo
         Log::error("channel", u"The failure of a batch could not be stored"_s,
                    {{"channel", compiled.config.name}, Log::reason(stored.error())});
     }
-}
-
-// That is no error, as a file may have only a header. But it may also have been split wrongly.
-void reportEmptyBatch(const CompiledChannel &compiled, qint64 bytes)
-{
-    publishWarningEvent(compiled, u"Batch contained no message"_s, u"bytes"_s,
-                        QString::number(bytes));
 }
 
 // Dispatches the messages of one batch in order, and sends its reply. A peer takes the only reply
@@ -399,6 +429,39 @@ void warnOfSkippedResponses(const CompiledChannel &compiled, const StreamOptions
                   {"count", QString::number(start.sequenceId - 1)}});
 }
 
+// A batch script may have left out the segment that is cut off, and then its messages are whole.
+bool endsInCutSegment(const RawMessage &message, const EnvelopeReport &envelope)
+{
+    return message.batch->isLast && !envelope.cutSegment.isEmpty()
+        && message.content.contains(envelope.cutSegment);
+}
+
+// Returns what has become no message. `unsplit` is the input if it has given none at all.
+std::optional<DroppedInput> findDroppedInput(const BatchSplitter &splitter,
+                                             const QByteArray &unsplit)
+{
+    if (!unsplit.isEmpty() && hasMoreThanHeader(unsplit, splitter.headerLines()))
+        return DroppedInput{diagnostic("no-message"_code), unsplit};
+    return splitter.dropped();
+}
+
+// An error lets the source keep its input, which matters only if none of that has been stored.
+Result<void> recordDroppedInput(const CompiledChannel &compiled, const ValueMap &sourceMap,
+                                const DroppedInput &dropped)
+{
+    RawMessage input;
+    input.content = dropped.content;
+    input.sourceMap = sourceMap;
+    const Result<void> stored = recordInputFailure(compiled, std::move(input), dropped.cause);
+    if (stored)
+        return {};
+    Log::error("channel", u"The failure of a batch could not be stored"_s,
+               {{"channel", compiled.config.name},
+                {"warning", dropped.cause.text()},
+                Log::reason(stored.error())});
+    return Error{ErrorCode::Io, stored.error().message}; // The input is not at fault.
+}
+
 // Returns whether the source will offer its input again after `error`.
 bool willBeReadAgain(const SkippableSource &input, const StreamOptions &options, const Error &error)
 {
@@ -459,7 +522,8 @@ Result<DispatchResult> runBatch(const CompiledChannel &compiled, RawMessage enve
     envelope.inputId.clear();
 
     SkippableSource input(payload, crashCount);
-    ByteOrderMarkFilter text(input);
+    ByteOrderMarkFilter withoutMark(input);
+    ObservedInput text(withoutMark, compiled);
     ConnectorMessage unstored; // Receives the warnings of a batch script.
     BudgetedSplitter splitter(makeSplitter(compiled, envelope,
                                            {text, options.origin, options.maxMessageBytes}, halted,
@@ -471,11 +535,20 @@ Result<DispatchResult> runBatch(const CompiledChannel &compiled, RawMessage enve
     unstored.warnings.clear(); // The skipped messages were stored with theirs.
     warnOfSkippedResponses(compiled, options, start);
 
+    const ValueMap sourceMap = envelope.sourceMap; // Without the entries of single messages.
     BatchDispatcher dispatcher(compiled, options, dispatch, start.firstId);
     BatchMessageReader reader(splitter, unstored.warnings, envelope, options);
     const QByteArray firstMessage = reader.nextContent();
+    QByteArray unsplit = text.takeStart();
+    if (reader.hasNext() || start.firstId)
+        unsplit.clear();
+    bool hasCutMessage = false;
     while (reader.hasNext()) {
-        dispatcher.hold(reader.take());
+        RawMessage message = reader.take();
+        hasCutMessage = endsInCutSegment(message, text.envelope());
+        if (hasCutMessage)
+            message.warnings += cutOffWarning(text.envelope());
+        dispatcher.hold(std::move(message));
         if (options.onSplit)
             options.onSplit(dispatcher.heldBytes() + reader.nextContent().size());
 
@@ -486,10 +559,10 @@ Result<DispatchResult> runBatch(const CompiledChannel &compiled, RawMessage enve
         envelope.batch->firstId = dispatcher.firstId();
     }
 
+    // A broker offers a malformed batch again and again, without getting any further.
+    const bool hasNewMessages = envelope.batch->sequenceId > start.sequenceId;
     if (const Error *error = reader.error()) {
         const bool willResume = willBeReadAgain(input, options, *error) && !inputId.isEmpty();
-        // A broker offers a malformed batch again and again, without getting any further.
-        const bool hasNewMessages = envelope.batch->sequenceId > start.sequenceId;
         if (hasNewMessages && !willResume)
             reportBrokenBatch(compiled, envelope, *error);
         if (error->code == ErrorCode::Exhausted)
@@ -497,9 +570,17 @@ Result<DispatchResult> runBatch(const CompiledChannel &compiled, RawMessage enve
         return dispatcher.fail(*error);
     }
 
-    const bool hadInput = options.fileBytes || input.bytesRead() > 0;
-    if (hadInput && !dispatcher.firstId())
-        reportEmptyBatch(compiled, options.fileBytes.value_or(input.bytesRead()));
+    const bool isRepeat = start.firstId && !hasNewMessages;
+    std::optional<DroppedInput> dropped = findDroppedInput(splitter, unsplit);
+    if (!dropped && !hasCutMessage && !text.envelope().cutSegment.isEmpty())
+        dropped = DroppedInput{cutOffWarning(text.envelope()), {}};
+    if (dropped && !isRepeat) {
+        const Result<void> stored = recordDroppedInput(compiled, sourceMap, *dropped);
+        if (!stored && !hasNewMessages)
+            return stored.error();
+    }
+    if (!isRepeat)
+        recordWrongCounts(compiled, sourceMap, text.envelope());
     return dispatcher.finish(queueRest);
 }
 
@@ -543,6 +624,9 @@ Result<ConnectorMessage> storeFailedInput(const CompiledChannel &compiled, const
     const MessageStatus previous = std::exchange(failed.status, MessageStatus::Error);
     failed.setError(ErrorKind::Processing, input.error);
     batch.storeErrors(failed, ErrorKind::Processing);
+    failed.warnings = input.warnings;
+    if (!failed.warnings.isEmpty())
+        batch.storeWarnings(failed);
     batch.updateStatus(failed, previous);
     batch.markProcessed(failed.messageId);
     RETURN_IF_ERROR(compiled.store->commit(std::move(batch), Durability::Durable));

@@ -24,7 +24,7 @@ using QueueRest = std::function<Result<void>(std::deque<RawMessage>)>;
 /// result is empty if it was passed to `options.reply` or the payload held no message. The first
 /// splitter or dispatch error ends the batch: earlier messages stay processed and later ones are
 /// not read. If the splitter fails after a message, an ERROR without content is stored for the
-/// rest.
+/// rest. Input that is cut off, miscounted or dropped is reported as incomplete_input.h describes.
 ///
 /// Splitting off each message has its own Budget, and fails with Exhausted or Stopped.
 /// It counts as work of `crashCount`, which may be null.

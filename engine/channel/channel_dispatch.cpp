@@ -15,6 +15,7 @@
 #include "engine/channel/reprocessing/repair_guard.h"
 #include "engine/channel/reprocessing/stored_content_sender.h"
 #include "engine/channel/response_selector.h"
+#include "engine/channel/warnings/incomplete_input.h"
 
 #include <QDateTime>
 #include <QScopeGuard>
@@ -156,7 +157,16 @@ Result<DispatchResult> Channel::dispatchPayload(RawMessage raw, Admission admiss
             haltToken(), [this] { return m_compiled.store->sync(); }));
     if (!m_compiled.batching) {
         const InputCrashCount crashCount(*this, raw, admission);
-        return dispatch(std::move(raw), admission, {}, crashCount.get());
+        const EnvelopeReport envelope = checksEnvelopes(m_compiled)
+            ? EnvelopeScanner::scan(raw.content)
+            : EnvelopeReport();
+        if (!envelope.cutSegment.isEmpty())
+            raw.warnings += cutOffWarning(envelope);
+        const ValueMap sourceMap = envelope.wrongCounts.isEmpty() ? ValueMap() : raw.sourceMap;
+        auto result = dispatch(std::move(raw), admission, {}, crashCount.get());
+        if (result)
+            recordWrongCounts(m_compiled, sourceMap, envelope);
+        return result;
     }
     MemorySource payload(std::exchange(raw.content, {}));
     return dispatchBatch(std::move(raw), payload, {},
@@ -303,6 +313,7 @@ Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission,
     RETURN_IF_ERROR(repair.begin(raw, [&] { return overtakeSourceQueue(turn); }));
     if (!raw.reprocessing) // That does not end the silence of the sender.
         m_lastMessageDate = QDateTime::currentMSecsSinceEpoch();
+    refuseUnsplitInput(raw);
     const auto processor = std::make_shared<MessageProcessor>(m_compiled, *m_pool, haltToken(),
                                                               crashCount);
     processor->setWhenReceived(repair.additionToFirstCommit());

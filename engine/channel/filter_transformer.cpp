@@ -101,31 +101,58 @@ void addReadingWarning(ConnectorMessage &message, const DataType &type, const QB
 }
 
 // Returns why `serialized` is malformed XML, if the reason is in `content`. The first word of a
-// line of HL7 becomes the name of an element, and the script's error would only be about that.
+// segment becomes the name of an element, and the script's error would only be about that XML.
 std::optional<Error> reasonForMalformedXml(const DataType &type, const QByteArray &content,
                                            const QByteArray &serialized)
 {
-    const std::optional<Diagnostic> warning = type.warningInReading(content);
-    if (!warning || !warning->is("broken-segment"_code) || serialized.isEmpty())
+    const DataFormat format = DataTypeRegistry::shared().formatOf(type.name());
+    if (format.serialization != SerializationKind::Xml || format.syntax == TextKind::Xml
+        || serialized.isEmpty() || serialized == content)
         return {};
 
+    using enum XmlReader::Token;
+    constexpr qsizetype segmentDepth = 2;
     XmlReader reader(serialized);
-    for (auto token = reader.next(); token != XmlReader::Token::EndOfDocument;
-         token = reader.next()) {
-        if (token == XmlReader::Token::Bad)
-            return Error{ErrorCode::Invalid, warning->text()};
+    qsizetype complete = 0;
+    QByteArrayView previous;
+    for (auto token = reader.next(); token != Bad; token = reader.next()) {
+        if (token == EndOfDocument)
+            return {};
+        if (token == End && reader.depth() == segmentDepth - 1) {
+            ++complete;
+            previous = reader.name();
+        }
     }
-    return {};
+
+    const std::optional<Diagnostic> warning = type.warningInReading(content);
+    if (warning && warning->is("broken-segment"_code))
+        return Error{ErrorCode::Invalid, warning->text()};
+    if (format.records == RecordLayout::Rows)
+        return Error{ErrorCode::Invalid,
+                     u"Row %1 cannot be read. Check the Column names."_s.arg(complete + 1)};
+
+    // A longer name may be data.
+    const bool isNamed = !previous.isEmpty() && previous.size() <= 3;
+    return Error{ErrorCode::Invalid,
+                 u"Segment %1%2 does not begin with a valid ID. Check the data type and its "
+                 "delimiters."_s.arg(QString::number(complete + 1),
+                                     isNamed ? u", after %1,"_s.arg(QString::fromUtf8(previous))
+                                             : QString())};
 }
 
 // In "MSH|||A", A is MSH-3 if the text was written from XML without MSH.1 and MSH.2, which is how
-// scripts read it. But to a sender that has left two fields empty, it is MSH-4.
+// scripts read it. But to a sender that has left two fields empty, it is MSH-4. The place of the
+// message type tells them apart.
 void warnOfAmbiguousHeader(ConnectorMessage &message, const DataType &type,
                            const QByteArray &content)
 {
     if (!content.startsWith("MSH|||") || type.name() != u"HL7V2")
         return;
-    message.addWarning(scriptWarning("ambiguous-msh"_code));
+    static const QRegularExpression typeInMsh9(
+        uR"(\AMSH(\|[^|\r\n]*){7}\|[A-Z]{3}[\^|](?![A-Z]{3}[\^|]))"_s);
+    constexpr qsizetype headerBytes = 1024;
+    if (QString::fromUtf8(content.left(headerBytes)).contains(typeInMsh9))
+        message.addWarning(scriptWarning("ambiguous-msh"_code));
 }
 
 // OIE drops the earlier values too.

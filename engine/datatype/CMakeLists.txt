@@ -46,6 +46,7 @@ millrace_add_module(millrace_datatype
         edi/edi_data_type.cpp
         edi/edi_reader.cpp
         edi/edi_writer.cpp
+        envelope_scanner.cpp
         hl7v2/acknowledgement.cpp
         hl7v2/er7_check.cpp
         hl7v2/er7_reader.cpp

@@ -4,6 +4,7 @@
 #include "engine/base/byte_source.h"
 #include "engine/base/literals.h"
 #include "engine/model/config/property_tree.h"
+#include "engine/model/diagnostics/diagnostic.h"
 #include "engine/model/values/value.h"
 
 #include <functional>
@@ -13,6 +14,16 @@
 namespace millrace {
 
 struct RawMessage;
+
+/// The number of bytes that a failure keeps of input that has not become messages.
+inline constexpr qsizetype maxKeptInputBytes = 32 << 20;
+
+/// A part of a batch that seems to hold data, and is in none of its messages.
+struct DroppedInput
+{
+    Diagnostic cause;
+    QByteArray content;
+};
 
 /// Splits one batch payload into messages, one at a time. Created by BatchFormat::createSplitter
 /// and used only on the creating thread.
@@ -28,6 +39,10 @@ public:
     /// Adds the errors, warnings and source map entries that follow from the rest of the batch,
     /// such as its header, to the message that next() has returned last.
     virtual void annotate(RawMessage & /*message*/) const {}
+    /// Returns what has been dropped so far, if anything.
+    virtual std::optional<DroppedInput> dropped() const { return {}; }
+    /// Returns how many lines have been skipped as headers, or nothing if that is unknown.
+    virtual std::optional<qint64> headerLines() const { return 0; }
 };
 
 /// Identifies where a batch comes from. Messages from a Connection keep their line endings. For a

@@ -4,6 +4,7 @@
 #include "engine/authoring/mapping/steps.h"
 #include "engine/base/literals.h"
 #include "engine/datatype/delimited/delimited_header.h"
+#include "engine/model/config/hidden_steps.h"
 
 #include <QRegularExpression>
 
@@ -78,25 +79,44 @@ bool passesCsvOn(const PropertyTree &source)
         && outboundTemplateOf(*source.child("transformer")).isEmpty();
 }
 
+// Code reads a column as in msg['row']['name'], msg.row[0].name or row.name.
+void collectColumnsInCode(const PropertyTree &element, QStringList &names)
+{
+    static const QRegularExpression cell(
+        uR"(\brow\d*(?:['"]\])?(?:\[\w+\])?(?|\.(\w+)|\[['"]([^'"]+)))"_s);
+    if (!element.flag("enabled", true) || definesTableFunctions(element.text))
+        return;
+    for (const QRegularExpressionMatch &match : cell.globalMatch(QString::fromUtf8(element.text)))
+        names += match.captured(1);
+    for (const PropertyTree &child : element.children)
+        collectColumnsInCode(child, names);
+}
+
+bool namesWholeMessage(const PropertyTree &setting)
+{
+    return setting.text.contains("message.encodedData") || setting.text.contains("message.rawData")
+        || std::ranges::any_of(setting.children, namesWholeMessage);
+}
+
+// Its receiver then takes each column by its position.
+bool sendsRowsOn(const PropertyTree &destination)
+{
+    const PropertyTree *settings = destination.child("properties");
+    return destination.flag("enabled", true) && passesCsvOn(destination) && settings
+        && namesWholeMessage(*settings);
+}
+
 void collectUsedColumns(const std::vector<Row> &rows, const Table &table, QStringList &names)
 {
     const auto add = [&names](const Path &path) {
         if (!path.empty())
             names += path.back().name;
     };
-    // Code reads a column as in msg['row']['name'] or msg.row[0].name.
-    const auto addFromCode = [&names](const QString &code) {
-        static const QRegularExpression cell(
-            uR"(\bmsg(?:\.row|\[['"]row['"]\])(?:\[\w+\])?(?|\.(\w+)|\[['"]([^'"]+)))"_s);
-        for (const QRegularExpressionMatch &match : cell.globalMatch(code))
-            names += match.captured(1);
-    };
 
     for (const Row &row : rows) {
         if (!row.isEnabled)
             continue;
         collectUsedColumns(row.rows, table, names);
-        addFromCode(row.step.string("script") + u' ' + row.step.string("mapping"));
         if (const auto *assignment = std::get_if<Assignment>(&row.content)) {
             std::ranges::for_each(assignment->sources, add, &Source::field);
             if (assignment->condition)
@@ -114,7 +134,7 @@ void collectUsedColumns(const std::vector<Row> &rows, const Table &table, QStrin
 QStringList mappedTitles(const PropertyTree &channel)
 {
     const PropertyTree *properties = channel.find("sourceConnector/transformer/inboundProperties");
-    const QStringList titles = properties ? recordedHeader(*properties) : QStringList();
+    const QStringList titles = properties ? expectedHeader(*properties) : QStringList();
     if (titles.isEmpty())
         return {};
 
@@ -125,6 +145,10 @@ QStringList mappedTitles(const PropertyTree &channel)
         const Table table = readTable(*connector.child("transformer"), arrivalAt(connector));
         QStringList used;
         collectUsedColumns(table.rows, table, used);
+        for (const char *list : {"filter/elements", "transformer/elements"}) {
+            if (const PropertyTree *elements = connector.find(list))
+                collectColumnsInCode(*elements, used);
+        }
         for (qsizetype at = 0; at < titles.size(); ++at) {
             if (used.contains(table.inbound.columnNames.value(at))
                 || used.contains(u"column%1"_s.arg(at + 1)))
@@ -134,10 +158,11 @@ QStringList mappedTitles(const PropertyTree &channel)
 
     const PropertyTree &source = *channel.child("sourceConnector");
     addTableOf(source);
-    if (const PropertyTree *destinations = channel.child("destinationConnectors");
-        destinations && passesCsvOn(source))
-        std::ranges::for_each(destinations->children, addTableOf);
-    return mapped;
+    const PropertyTree *destinations = channel.child("destinationConnectors");
+    if (!destinations || !passesCsvOn(source))
+        return mapped;
+    std::ranges::for_each(destinations->children, addTableOf);
+    return std::ranges::any_of(destinations->children, sendsRowsOn) ? titles : mapped;
 }
 
 bool maySplitIntoRows(const PropertyTree &channel, MetaDataId connector)

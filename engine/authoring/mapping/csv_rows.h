@@ -20,8 +20,8 @@ bool maySplitIntoRows(const PropertyTree &channel, MetaDataId connector);
 /// like writeTable(), and changes nothing then.
 Result<void> splitIntoRows(PropertyTree &channel, const QStringList &titles);
 
-/// Returns the recorded titles of the source's batches, with an empty text for each column that no
-/// table of `channel` reads or changes in place. Returns none if no header is recorded.
+/// Returns the expectedHeader() of the source's batches, with an empty text for each column that
+/// `channel` neither reads, nor changes in place, nor sends on.
 QStringList mappedTitles(const PropertyTree &channel);
 
 } // namespace millrace::authoring::mapping

@@ -10,17 +10,18 @@ namespace millrace {
 
 namespace {
 
-// The trailers of HL7 and X12, end tags and closing brackets hold no message.
-bool hasUnreadData(TextReader &reader)
+QString readUnsplitRest(TextReader &reader)
 {
-    constexpr qsizetype maxTrailerLength = 16'384;
     QString rest;
-    for (int unit = reader.read(); unit >= 0; unit = reader.read()) {
-        if (rest.size() == maxTrailerLength)
-            return true;
+    for (int unit = reader.read(); unit >= 0 && rest.size() < maxKeptInputBytes;
+         unit = reader.read())
         rest += QChar(unit);
-    }
+    return rest;
+}
 
+// The trailers of HL7 and X12, end tags and closing brackets hold no message.
+bool hasUnreadData(QString rest)
+{
     static const QRegularExpression trailer(
         uR"(\b[BF]TS\b[^\r\n]*|\b(?:GE|IEA)\W\d+\W\d+|</[^<>]*>)"_s);
     static const QRegularExpression data(uR"([\p{L}\p{N}])"_s);
@@ -50,9 +51,9 @@ Result<std::optional<QByteArray>> ScriptSplitter::next()
         return std::move(*outcome.value);
 
     // For example, `return reader.readLine()` ends the batch at a blank line.
-    if (hasUnreadData(m_reader)) {
-        context.warn(diagnostic("unread-batch"_code));
-    }
+    const QString rest = readUnsplitRest(m_reader);
+    if (hasUnreadData(rest))
+        m_dropped = DroppedInput{diagnostic("unread-batch"_code), rest.toUtf8()};
     return std::optional<QByteArray>();
 }
 

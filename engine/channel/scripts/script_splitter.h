@@ -25,6 +25,8 @@ public:
     {}
 
     Result<std::optional<QByteArray>> next() override;
+    std::optional<DroppedInput> dropped() const override { return m_dropped; }
+    std::optional<qint64> headerLines() const override { return {}; }
 
 private:
     const CompiledChannel &m_compiled;
@@ -33,6 +35,7 @@ private:
     TextReader m_reader;
     ConnectorMessage &m_unstored;
     qint64 m_runs = 0;
+    std::optional<DroppedInput> m_dropped;
 };
 
 } // namespace millrace

@@ -4,6 +4,8 @@
 #include "engine/datatype/delimited/delimited_header.h"
 #include "engine/model/diagnostics/diagnostic_table.h"
 
+#include <QRegularExpression>
+
 namespace millrace {
 
 namespace {
@@ -20,6 +22,14 @@ bool isRequestWithForm(const RawMessage &raw)
     return raw.sourceMap.value(u"headers"_s)
         .toText()
         .contains(u"application/x-www-form-urlencoded", Qt::CaseInsensitive);
+}
+
+// The start of a message that was posted as a form becomes the name of a parameter.
+Diagnostic emptyFormWarning(const RawMessage &raw)
+{
+    static const QRegularExpression message(uR"((?:\A\{|\], )\W?(?:MSH\||[FB]HS\||ISA\*))"_s);
+    const bool isMessage = raw.sourceMap.value(u"parameters"_s).toText().contains(message);
+    return isMessage ? diagnostic("message-as-form"_code) : diagnostic("empty-message/form"_code);
 }
 
 } // namespace
@@ -40,7 +50,7 @@ Diagnostics inputWarnings(const RawMessage &raw, const QStringList &mappedTitles
     }
 
     if (raw.content.isEmpty() && raw.attachments.empty() && !isRequestWithoutBody(raw))
-        warnings += isRequestWithForm(raw) ? diagnostic("empty-message/form"_code)
+        warnings += isRequestWithForm(raw) ? emptyFormWarning(raw)
                                            : diagnostic("empty-message"_code);
     else if (raw.form == ContentForm::Text && hasUndecodableBytes(raw.content))
         warnings += diagnostic("invalid-bytes"_code);

@@ -66,8 +66,8 @@ Result<DelimitedBatchRule> ruleFrom(const PropertyTree &properties, const QStrin
     DelimitedBatchRule rule;
     rule.reading = std::move(reading);
     rule.headerRecords = properties.number("batchProperties/batchSkipRecords", 0);
-    if (rule.headerRecords > 0)
-        rule.titles = recordedHeader(properties);
+    rule.titles = expectedHeader(properties);
+    rule.hasRecordedTitles = !rule.titles.isEmpty() && !recordedHeader(properties).isEmpty();
     if (splitType == QLatin1String("Record"))
         return rule;
 
@@ -107,32 +107,59 @@ QStringList cellsOfLine(QByteArrayView line, const DelimitedFormat &format)
     return cells;
 }
 
-HeaderVerdict verdictOfHeader(const HeaderComparison &header, const QStringList &titles,
-                              const QStringList &cells)
+// A header is within this many bytes of the start.
+constexpr qsizetype comparedBytes = 65'536;
+
+qsizetype countFilledCells(const QStringList &cells)
 {
-    return {header.warning(), {}, cells.size() > titles.size() ? cells.size() : 0, header.order};
+    return std::ranges::count_if(cells,
+                                 [](const QString &cell) { return !cell.trimmed().isEmpty(); });
 }
 
-// Of several header records at the start of `text`, the one with the most titles counts.
-HeaderVerdict verdictOfHeaderRecords(QByteArrayView text, const DelimitedBatchRule &rule)
+bool isNumberCell(const QString &cell)
 {
-    const QByteArray &delimiter = rule.reading.format.recordDelimiter;
-    HeaderVerdict verdict;
-    qsizetype mostFound = -1;
-    for (qint64 left = rule.headerRecords; left > 0; --left) {
-        const qsizetype length = text.indexOf(delimiter);
-        if (length < 0)
-            break;
+    return !cell.isEmpty() && cell.front().isDigit() && cell.back().isDigit();
+}
 
-        const QStringList cells = cellsOfLine(text.first(length + delimiter.size()),
-                                              rule.reading.format);
-        if (const HeaderComparison header(rule.titles, cells); header.found > mostFound) {
-            mostFound = header.found;
-            verdict = verdictOfHeader(header, rule.titles, cells);
-        }
-        text = text.sliced(length + delimiter.size());
+bool isWholeHeader(const HeaderComparison &header, const QStringList &cells)
+{
+    return header.found >= 2 && (header.found >= cells.size() || header.missing.isEmpty());
+}
+
+HeaderVerdict verdictOfHeader(const HeaderComparison &header, const DelimitedBatchRule &rule,
+                              QStringList cells)
+{
+    HeaderVerdict verdict;
+    verdict.columns = cells.size() > rule.titles.size() ? cells.size() : 0;
+    while (!cells.isEmpty() && cells.last().trimmed().isEmpty())
+        cells.removeLast();
+    if (header.hasMostTitles() || cells.size() == rule.titles.size())
+        verdict.titledColumns = cells.size();
+
+    // Column names that the header lacks may simply be other words for its titles.
+    if (rule.hasRecordedTitles || (header.hasMostTitles() && !header.moved.isEmpty())) {
+        verdict.warning = header.warning();
+        verdict.order = header.order;
     }
     return verdict;
+}
+
+// Returns the character between the titles of a header that was read as one column, or a null one.
+QChar otherDelimiterOf(const QStringList &cells, const QStringList &titles)
+{
+    if (cells.size() != 1 || titles.size() < 2)
+        return {};
+
+    const QString &line = cells.front();
+    const auto isInLine = [&line](const QString &title) {
+        return line.contains(title, Qt::CaseInsensitive);
+    };
+    const qsizetype needed = std::ranges::count_if(titles, isInLine) > 1 ? 1 : titles.size() - 1;
+    for (const QChar delimiter : QStringView(u";\t|,")) {
+        if (line.count(delimiter) >= needed)
+            return delimiter;
+    }
+    return {};
 }
 
 } // namespace
@@ -152,21 +179,71 @@ Result<void> DelimitedSplitter::readTo(qsizetype size)
         QByteArray piece;
         ASSIGN_OR_RETURN(const bool more, readMore(m_input.payload, piece));
         m_ended = !more;
+        if (m_hasCrRecords)
+            piece.replace('\r', '\n');
         m_buffer += m_rule->reading.ignoresCr ? withoutCr(piece) : piece;
     }
     return {};
 }
 
+// Reads until it is known how the records end.
+Result<void> DelimitedSplitter::readStart()
+{
+    const DelimitedReadOptions &reading = m_rule->reading;
+    if (!reading.ignoresCr || reading.format.recordDelimiter != "\n")
+        return {};
+
+    QByteArray start;
+    const auto hasOnlyLf = [&start] { return start.contains('\n') && !start.contains('\r'); };
+    while (!m_ended && start.size() < comparedBytes && !hasOnlyLf() && !start.contains("\r\n")) {
+        ASSIGN_OR_RETURN(const bool more, readMore(m_input.payload, start));
+        m_ended = !more;
+    }
+    m_hasCrRecords = hasCrRecords(start, reading.format);
+    m_buffer = m_hasCrRecords ? start.replace('\r', '\n') : withoutCr(start);
+    return {};
+}
+
+// Judges the only header record by the next one, which is at the start of rest().
+void DelimitedSplitter::checkSkippedLine(const QByteArray &line)
+{
+    const QStringList cells = cellsOfLine(line, m_rule->reading.format);
+    const QStringList next = cellsOfLine(rest(), m_rule->reading.format);
+    const bool isLikeNext = rest().isEmpty()
+        ? cells.size() == m_rule->titles.size()
+        : std::ranges::equal(cells, next, {}, isNumberCell, isNumberCell);
+    if (isLikeNext && cells.size() > 1 && std::ranges::any_of(cells, isNumberCell)
+        && HeaderComparison(m_rule->titles, cells).found == 0)
+        m_dropped = DroppedInput{diagnostic("skipped-record"_code), line};
+}
+
+// Of several header records, the one with the most titles counts, or else the last.
 Result<void> DelimitedSplitter::skipHeader()
 {
-    if (!m_rule->titles.isEmpty()) {
-        constexpr qsizetype comparedBytes = 65'536;
-        RETURN_IF_ERROR(readTo(comparedBytes));
-        m_verdict = verdictOfHeaderRecords(rest(), *m_rule);
-    }
+    if (m_rule->headerRecords <= 0)
+        return {};
 
+    RETURN_IF_ERROR(readTo(comparedBytes));
     const QByteArray &delimiter = m_rule->reading.format.recordDelimiter;
-    for (qint64 left = m_rule->headerRecords; left > 0;) {
+    QByteArray line;
+    qsizetype mostFound = 0;
+    qint64 left = m_rule->headerRecords;
+    for (; left > 0 && rest().contains(delimiter); --left) {
+        line = rest().first(rest().indexOf(delimiter) + delimiter.size()).toByteArray();
+        m_at += line.size();
+        const QStringList cells = cellsOfLine(line, m_rule->reading.format);
+        const HeaderComparison header(m_rule->titles, cells);
+        if (m_rule->titles.isEmpty() || header.found < mostFound || countFilledCells(cells) == 0)
+            continue;
+        mostFound = header.found;
+        m_verdict = verdictOfHeader(header, *m_rule, cells);
+        m_otherDelimiter = otherDelimiterOf(cells, m_rule->titles);
+    }
+    m_headerLines = m_rule->headerRecords;
+    if (m_rule->headerRecords == 1 && left == 0)
+        checkSkippedLine(line);
+
+    while (left > 0) {
         RETURN_IF_ERROR(readTo(delimiter.size()));
         const qsizetype length = rest().indexOf(delimiter);
         if (length >= 0) {
@@ -183,17 +260,38 @@ Result<void> DelimitedSplitter::skipHeader()
     return {};
 }
 
+// Spreadsheets often have a caption above the header. Consumes it if the header follows in the
+// buffer.
+void DelimitedSplitter::skipCaption()
+{
+    constexpr int maxCaptionRows = 10;
+    constexpr qsizetype maxCaptionCells = 2; // Such as a label and a date.
+    const qsizetype captionCells = std::min(maxCaptionCells, m_rule->titles.size() - 1);
+    QByteArrayView text = rest();
+    for (int row = 0; row <= maxCaptionRows && !text.isEmpty(); ++row) {
+        const QStringList cells = cellsOfLine(text, m_rule->reading.format);
+        if (isWholeHeader(HeaderComparison(m_rule->titles, cells), cells)) {
+            m_at = m_buffer.size() - text.size();
+            m_headerLines += row;
+            return;
+        }
+        if (countFilledCells(cells) > captionCells)
+            return;
+        text = text.sliced(parseRecord(text).length);
+    }
+}
+
 DelimitedSplitter::BatchRecord DelimitedSplitter::parseRecord(QByteArrayView text) const
 {
     BatchRecord record;
     DelimitedReader reader(text, m_rule->reading.format);
     bool continues = true;
-    for (qsizetype column = 0; continues; ++column) {
+    for (; continues; ++record.columns) {
         QByteArrayView value;
         Budget::spend(1);
         continues = reader.nextColumn(value);
         if (m_rule->kind == DelimitedBatchRule::Kind::GroupingColumn
-            && column == m_rule->groupingColumn)
+            && record.columns == m_rule->groupingColumn)
             record.groupValue = value.toByteArray();
     }
     record.length = reader.position();
@@ -219,14 +317,14 @@ Result<DelimitedSplitter::BatchRecord> DelimitedSplitter::peekRecord()
 }
 
 // Like peekRecord(), but first consumes blank lines, and those such as ";;;" that spreadsheets
-// write for an empty row.
+// write for an empty row, and the end-of-file mark of DOS.
 Result<DelimitedSplitter::BatchRecord> DelimitedSplitter::peekFilledRecord()
 {
     const auto isLetterOrDigit = [](char c) { return std::isalnum(uchar(c)) != 0; };
     for (;;) {
         ASSIGN_OR_RETURN(const BatchRecord record, peekRecord());
         const bool isFilled = std::ranges::any_of(rest().first(record.length), isLetterOrDigit)
-            || !cellsOf(record).join(QString()).trimmed().isEmpty();
+            || !cellsOf(record).join(QString()).remove(u'\x1a').trimmed().isEmpty();
         if (record.length == 0 || isFilled)
             return record;
         m_at += record.length;
@@ -241,12 +339,15 @@ QStringList DelimitedSplitter::cellsOf(const BatchRecord &record) const
 // Consumes the first record. Returns it if it may have data, and otherwise an empty text.
 Result<QByteArray> DelimitedSplitter::readHeader()
 {
+    RETURN_IF_ERROR(readTo(comparedBytes));
+    skipCaption();
+    ++m_headerLines;
     ASSIGN_OR_RETURN(const BatchRecord record, peekFilledRecord());
     const QByteArray line = rest().first(record.length).toByteArray();
     const QStringList cells = cellsOf(record);
     const HeaderComparison header(m_rule->titles, cells);
     m_at += record.length;
-    m_verdict = verdictOfHeader(header, m_rule->titles, cells);
+    m_verdict = verdictOfHeader(header, *m_rule, cells);
 
     // With other line endings or an open quote, the whole file is one record that begins with
     // titles.
@@ -258,18 +359,14 @@ Result<QByteArray> DelimitedSplitter::readHeader()
         return QByteArray();
 
     m_verdict.columns = 0;
-    m_hasOtherDelimiter = cells.size() == 1 && m_rule->titles.size() > 1
-        && std::ranges::count_if(m_rule->titles,
-                                 [&cells](const QString &title) {
-                                     return cells.front().contains(title, Qt::CaseInsensitive);
-                                 })
-            > 1;
+    m_verdict.titledColumns = 0;
+    m_otherDelimiter = otherDelimiterOf(cells, m_rule->titles);
     m_verdict.error =
         u"The first line of the batch is not the expected header. If it is a record, reprocess this message."_s;
     return line;
 }
 
-// Files that were joined have a header each, and some exports put a caption above theirs.
+// Files that were joined have a header each.
 Result<void> DelimitedSplitter::skipRepeatedHeaders()
 {
     const QStringList &titles = m_rule->titles;
@@ -278,16 +375,17 @@ Result<void> DelimitedSplitter::skipRepeatedHeaders()
         const QStringList cells = cellsOf(record);
         // Most records have a number, which saves comparing them.
         const auto isNumber = [&titles](const QString &cell) {
-            return !cell.isEmpty() && cell.front().isDigit() && cell.back().isDigit()
-                && !titles.contains(cell);
+            return isNumberCell(cell) && !titles.contains(cell);
         };
         if (std::ranges::any_of(cells, isNumber))
             return {};
 
         const HeaderComparison header(titles, cells);
-        if (header.found < 2 || (header.found < cells.size() && !header.missing.isEmpty()))
+        if (!isWholeHeader(header, cells))
             return {};
-        m_verdict = verdictOfHeader(header, titles, cells);
+        m_verdict = verdictOfHeader(header, *m_rule, cells);
+        m_otherDelimiter = {};
+        ++m_headerLines;
         m_at += record.length;
     }
 }
@@ -299,33 +397,32 @@ void DelimitedSplitter::annotate(RawMessage &message) const
     else if (m_verdict.warning)
         message.warnings += *m_verdict.warning;
     recordColumnOrder(message.sourceMap, m_verdict.order);
-    if (m_verdict.columns > 0) // A mapping table warns of rows that are wider than their header.
-        message.sourceMap.insert(u"batchColumns"_s, qint32(m_verdict.columns));
+
+    // A mapping table fails for rows that are wider or narrower than their header. The map is
+    // reused for the next message.
+    const auto put = [&message](const QString &key, qsizetype columns) {
+        if (columns > 0)
+            message.sourceMap.insert(key, qint32(columns));
+        else
+            message.sourceMap.remove(key);
+    };
+    put(u"batchColumns"_s, m_verdict.columns);
+    put(u"batchExpectedColumns"_s,
+        m_columns < m_verdict.titledColumns ? m_verdict.titledColumns : 0);
 }
 
-Result<std::optional<QByteArray>> DelimitedSplitter::next()
+Result<QByteArray> DelimitedSplitter::readMessage()
 {
-    const bool isFirst = !std::exchange(m_headerSkipped, true);
-    const bool readsHeader = !m_rule->titles.isEmpty() && m_rule->headerRecords == 1;
-    m_verdict.error.clear();
-    if (isFirst && readsHeader) {
-        ASSIGN_OR_RETURN(const QByteArray line, readHeader());
-        if (m_input.isTooLong(line.size()))
-            return m_input.tooLong();
-        if (!line.isEmpty())
-            return std::optional(line);
-    } else if (isFirst) {
-        RETURN_IF_ERROR(skipHeader());
-    }
-    if (readsHeader)
-        RETURN_IF_ERROR(skipRepeatedHeaders());
-
+    // Without a header or names, the lines may be any text. A message delimiter may be a blank one.
+    const bool isTable = m_rule->headerRecords > 0 || !m_rule->reading.columnNames.isEmpty();
+    const bool dropsBlankRows = isTable && m_rule->kind != DelimitedBatchRule::Kind::Delimiter;
     QByteArray message;
     std::optional<QByteArray> group;
     for (;;) {
-        ASSIGN_OR_RETURN(const auto record, peekRecord());
+        ASSIGN_OR_RETURN(const auto record, dropsBlankRows ? peekFilledRecord() : peekRecord());
         if (record.length == 0 || (group && *group != record.groupValue))
             break;
+        m_columns = message.isEmpty() ? record.columns : std::min(m_columns, record.columns);
         message += rest().first(record.length);
         m_at += record.length;
         if (m_input.isTooLong(message.size()))
@@ -341,12 +438,46 @@ Result<std::optional<QByteArray>> DelimitedSplitter::next()
             break;
         }
     }
+    return message;
+}
 
-    if (m_hasOtherDelimiter && cellsOfLine(message, m_rule->reading.format).size() == 1) {
-        m_verdict.error =
-            u"The row has one column instead of %1. The file seems to have another column delimiter."_s
-                .arg(m_rule->titles.size());
+// Decimal commas can give such a row several columns.
+void DelimitedSplitter::checkColumnDelimiter(const QByteArray &message)
+{
+    if (m_otherDelimiter.isNull() || !message.contains(m_otherDelimiter.toLatin1()))
+        return;
+    const QString shown = m_otherDelimiter == u'\t' ? u"\\t"_s : QString(m_otherDelimiter);
+    m_verdict.error = u"The file seems to have another column delimiter: \"%1\". Set the data "
+                      "type's Column delimiter, or have the file sent again."_s.arg(shown);
+}
+
+Result<std::optional<QByteArray>> DelimitedSplitter::next()
+{
+    const bool isFirst = !std::exchange(m_headerSkipped, true);
+    const bool readsHeader = m_rule->hasRecordedTitles && m_rule->headerRecords == 1;
+    // Between message delimiters, each message may have a header of its own.
+    const bool findsHeaders = readsHeader
+        || (!m_rule->titles.isEmpty() && m_rule->kind != DelimitedBatchRule::Kind::Delimiter);
+    m_verdict.error.clear();
+    if (isFirst)
+        RETURN_IF_ERROR(readStart());
+    if (isFirst && readsHeader) {
+        ASSIGN_OR_RETURN(const QByteArray line, readHeader());
+        if (m_input.isTooLong(line.size()))
+            return m_input.tooLong();
+        checkColumnDelimiter(line);
+        if (!line.isEmpty())
+            return std::optional(line);
+    } else if (isFirst) {
+        RETURN_IF_ERROR(skipHeader());
+        if (findsHeaders && m_verdict.titledColumns == 0)
+            skipCaption();
     }
+    if (findsHeaders)
+        RETURN_IF_ERROR(skipRepeatedHeaders());
+
+    ASSIGN_OR_RETURN(QByteArray message, readMessage());
+    checkColumnDelimiter(message);
     return message.isEmpty() ? std::optional<QByteArray>() : std::optional(std::move(message));
 }
 

@@ -66,7 +66,7 @@ std::optional<Diagnostic> DelimitedDataType::warningInReading(const QByteArray &
     if (!content.contains(options.format.quoteToken))
         return std::nullopt;
 
-    const QByteArray text = withoutByteOrderMark(options.ignoresCr ? withoutCr(content) : content);
+    const QByteArray text = withoutByteOrderMark(withPlainLineEnds(content, options));
     DelimitedReader reader(text, options.format);
     for (QByteArrayView value; !reader.atEnd();)
         reader.nextColumn(value);

@@ -34,6 +34,20 @@ QStringList recordedHeader(const PropertyTree &properties)
     return QJsonDocument::fromJson(line.mid(qstrlen(headerRemark))).toVariant().toStringList();
 }
 
+QStringList expectedHeader(const PropertyTree &properties)
+{
+    if (properties.number("batchProperties/batchSkipRecords", 0) <= 0)
+        return {};
+
+    QStringList titles = recordedHeader(properties);
+    const PropertyTree *names = properties.find("serializationProperties/columnNames");
+    if (titles.isEmpty() && names) {
+        for (const PropertyTree &name : names->children)
+            titles += QString::fromUtf8(name.text);
+    }
+    return titles;
+}
+
 void recordHeader(PropertyTree &properties, const QStringList &titles)
 {
     QByteArrayList lines = properties.value(headerScriptKey).split('\n');

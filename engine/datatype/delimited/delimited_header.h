@@ -15,6 +15,10 @@ namespace millrace {
 /// Returns the titles that recordHeader() has put into the `properties` of a data type, or none.
 QStringList recordedHeader(const PropertyTree &properties);
 
+/// Returns the titles with which the header of a batch is compared: the recorded ones, or else the
+/// Column names. Returns none if the data type with these `properties` skips no header.
+QStringList expectedHeader(const PropertyTree &properties);
+
 /// Records `titles` in a comment of the batch script. OIE keeps that, but refuses unknown elements.
 void recordHeader(PropertyTree &properties, const QStringList &titles);
 
@@ -33,6 +37,8 @@ struct HeaderComparison
     std::optional<Diagnostic> warning() const;
     /// Returns whether the row is more likely a record than a header.
     bool isData() const;
+    /// Returns whether the row has so many of the titles that this is no coincidence.
+    bool hasMostTitles() const { return found >= 2 && found > missing.size(); }
 
     qsizetype found = 0; ///< The number of titles that the row has in any column.
     QStringList moved;

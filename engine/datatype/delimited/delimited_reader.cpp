@@ -133,9 +133,39 @@ QByteArray withoutCr(const QByteArray &text)
     return kept.contains('\r') ? kept.replace('\r', QByteArrayView()) : kept;
 }
 
+bool hasCrRecords(QByteArrayView text, const DelimitedFormat &format)
+{
+    if (format.recordDelimiter != "\n" || !text.contains('\r') || text.contains("\r\n"))
+        return false;
+
+    // A quoted value may have either kind of line break.
+    DelimitedFormat withCr = format;
+    withCr.recordDelimiter = "\r";
+    text = trimmed(text);
+    qsizetype records = 0;
+    for (DelimitedReader reader(text, withCr); !reader.atEnd(); ++records) {
+        for (bool continues = true; continues;) {
+            const QByteArrayView rest = text.sliced(reader.position());
+            QByteArrayView value;
+            continues = reader.nextColumn(value);
+            if (value.contains('\n') && !rest.startsWith(format.quoteToken))
+                return false;
+        }
+    }
+    return records > 1;
+}
+
+QByteArray withPlainLineEnds(const QByteArray &text, const DelimitedReadOptions &options)
+{
+    if (!options.ignoresCr)
+        return text;
+    return hasCrRecords(text, options.format) ? QByteArray(text).replace('\r', '\n')
+                                              : withoutCr(text);
+}
+
 QByteArray delimitedToXml(const QByteArray &message, const DelimitedReadOptions &options)
 {
-    const QByteArray text = options.ignoresCr ? withoutCr(message) : message;
+    const QByteArray text = withPlainLineEnds(message, options);
     XmlTextWriter xml(text.size() * 4 + 256);
     QByteArrayList names = options.columnNames;
     DelimitedReader reader(text, options.format);
@@ -167,12 +197,13 @@ QByteArray delimitedToXml(const QByteArray &message, const DelimitedReadOptions 
 Outline delimitedOutline(const QByteArray &message, const DelimitedReadOptions &options,
                          size_t maxNodes)
 {
-    const QByteArray text = withoutByteOrderMark(options.ignoresCr ? withoutCr(message) : message);
+    const QByteArray text = withoutByteOrderMark(withPlainLineEnds(message, options));
+    const bool keepsOffsets = text.size() + byteOrderMarkSize(message) == message.size();
     // Converts ascending offsets of `text` to offsets of `message`.
     auto original = [&, kept = qsizetype(0),
                      at = byteOrderMarkSize(message)](qsizetype offset) mutable {
         for (; kept < offset; ++at) {
-            if (message[at] == text[kept])
+            if (keepsOffsets || message[at] == text[kept])
                 ++kept;
         }
         return at;

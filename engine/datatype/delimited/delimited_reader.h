@@ -12,8 +12,8 @@ namespace millrace {
 ///
 /// A value is quoted only if it starts with the quote token, and text after the closing quote is
 /// part of the value. A column delimiter at the end of the text is followed by an empty column, but
-/// a record delimiter there does not start a record. To ignore carriage returns, apply withoutCr()
-/// first.
+/// a record delimiter there does not start a record. To ignore carriage returns, apply
+/// withPlainLineEnds() first.
 class DelimitedReader
 {
 public:
@@ -68,6 +68,13 @@ inline qsizetype delimitedLookahead(const DelimitedFormat &format)
 
 /// Returns `text` with all carriage returns removed.
 QByteArray withoutCr(const QByteArray &text);
+
+/// Returns whether `format` expects LF after a record, but those of `text` end in CR alone.
+bool hasCrRecords(QByteArrayView text, const DelimitedFormat &format);
+
+/// Returns a whole `text` as DelimitedReader is to read it. If carriage returns are ignored, they
+/// are removed, or become LF if they end the records.
+QByteArray withPlainLineEnds(const QByteArray &text, const DelimitedReadOptions &options);
 
 /// Converts delimited text to XML. Cannot fail.
 QByteArray delimitedToXml(const QByteArray &message, const DelimitedReadOptions &options);

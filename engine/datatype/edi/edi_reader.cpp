@@ -7,6 +7,7 @@
 #include "engine/datatype/xml_text_writer.h"
 
 #include <algorithm>
+#include <cctype>
 
 namespace millrace {
 
@@ -46,6 +47,8 @@ Result<QByteArray> EdiReader::read()
     for (QByteArrayView segment; segments.next(segment);) {
         QByteArrayView id;
         PieceReader(segment, m_delimiters.element).next(id);
+        if (trimmed(segment).isEmpty())
+            continue;
         ++number;
         if (trimmed(id).contains('\n')) {
             return Error{
@@ -126,6 +129,35 @@ void outlineEdiElement(OutlineBuilder &builder, ElementPath &path, QByteArrayVie
     builder.close(builder.offsetOf(element) + element.size());
 }
 
+// Returns the offset of ISA16 in a header that has its fixed widths, or -1 if it is too short.
+qsizetype paddedOffsetOfIsa16(QByteArrayView message)
+{
+    qsizetype at = 0;
+    for (qsizetype position = 0; position < isaLength - 2;) {
+        const QByteArrayView character = characterAt(message, at);
+        if (character.isEmpty())
+            return -1;
+        at += character.size();
+        position += utf16Length(character);
+    }
+    return at;
+}
+
+// Returns the offset after the 16th `separator`, or -1 unless two other delimiters are there.
+qsizetype countedOffsetOfIsa16(QByteArrayView message, QByteArrayView separator)
+{
+    constexpr int isaElements = 16;
+    PieceReader elements(message, separator);
+    QByteArrayView element;
+    for (int number = 0; number <= isaElements; ++number) {
+        if (!elements.next(element))
+            return -1;
+    }
+    const auto isText = [](char c) { return c == ' ' || std::isalnum(uchar(c)) != 0; };
+    const bool hasDelimiters = element.size() >= 2 && !isText(element[0]) && !isText(element[1]);
+    return hasDelimiters ? element.data() - message.data() : -1;
+}
+
 } // namespace
 
 EdiDelimiters EdiDelimiters::inferredFrom(QByteArrayView message) const
@@ -133,23 +165,22 @@ EdiDelimiters EdiDelimiters::inferredFrom(QByteArrayView message) const
     if (!message.startsWith("ISA"))
         return *this;
 
+    // Counting also works without padding, but not if a value contains the separator.
     EdiDelimiters found;
-    qsizetype at = 0;
-    for (qsizetype position = 0; position < isaLength;) {
-        const QByteArrayView character = characterAt(message, at);
-        if (character.isEmpty())
-            return *this;
-        if (position == 3)
-            found.element = character.toByteArray();
-        else if (position == 104)
-            found.subelement = character.toByteArray();
-        else if (position == 105)
-            found.segment = character.toByteArray();
-        at += character.size();
-        position += utf16Length(character);
-    }
+    found.element = characterAt(message, 3).toByteArray();
+    qsizetype at = countedOffsetOfIsa16(message, found.element);
+    if (at < 0)
+        at = paddedOffsetOfIsa16(message);
+    if (at < 0)
+        return *this;
 
-    if (message.sliced(at).startsWith('\n'))
+    found.subelement = characterAt(message, at).toByteArray();
+    at += found.subelement.size();
+    found.segment = characterAt(message, at).toByteArray();
+    if (found.segment.isEmpty())
+        return *this;
+
+    if (message.sliced(at + found.segment.size()).startsWith('\n'))
         found.segment += '\n';
     return found;
 }
@@ -172,11 +203,12 @@ std::optional<QByteArray> unwrappedX12(QByteArrayView message)
     if (width >= isaLength && !hasFixedWidth)
         return std::nullopt;
 
-    // If a line break ends the header, joining puts the next segment's ID in its place.
+    // If a line break ends the header, joining puts the next segment's ID or indent in its place.
     const QByteArray joined = lines.join();
     const QString header = QString::fromUtf8(joined.left(4 * isaLength)).left(isaLength);
     const bool isHeader = header.size() == isaLength && header.count(header[3]) == 16
-        && header[isaLength - 3] == header[3] && !header.back().isLetterOrNumber();
+        && header[isaLength - 3] == header[3] && !header.back().isLetterOrNumber()
+        && header.back() != u' ' && header.back() != u'\t';
     return isHeader ? std::optional(joined) : std::nullopt;
 }
 
