@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/datatype/delimited/delimited_reader.h"
+#include "engine/text/byte_order_mark.h"
 
 #include <QSet>
 
@@ -84,7 +85,7 @@ Result<CodeRecords> splitCodeRecords(const QByteArray &text)
 
 Result<CodeTable> readCodeTable(const QByteArray &text)
 {
-    const QByteArray plain = withoutCr(text.startsWith("\xEF\xBB\xBF") ? text.mid(3) : text);
+    const QByteArray plain = withPlainLineEnds(withoutByteOrderMark(text), {});
     ASSIGN_OR_RETURN(const CodeRecords read, splitCodeRecords(plain));
     if (read.unclosedQuoteLine > 0) {
         return Error{ErrorCode::Invalid,

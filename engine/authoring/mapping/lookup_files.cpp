@@ -3,8 +3,11 @@
 
 #include "engine/authoring/mapping/inputs.h"
 #include "engine/base/literals.h"
+#include "engine/datatype/delimited/delimited_reader.h"
+#include "engine/text/byte_order_mark.h"
 
 #include <QFileInfo>
+#include <QRegularExpression>
 
 namespace millrace::authoring::mapping {
 
@@ -20,11 +23,38 @@ QByteArray lookupCsvField(const QString &text)
     return '"' + field.replace('"', "\"\"") + '"';
 }
 
+// Replaces a caption above the headings with blank lines, so that the rows keep their numbers.
+Result<QByteArray> withoutLookupCaption(const QByteArray &text)
+{
+    static const QRegularExpression headings(
+        uR"(\A[\s"]*(key|value)[ "]*([,;\t])[ "]*(?!\1)(key|value)[\s"]*\z)"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    static const QRegularExpression oneCell(uR"(\A("[^"]*"|[^,;\t]*)[,;\s]*\z)"_s);
+    constexpr qsizetype maxCaptionLines = 10;
+
+    QByteArrayList lines = withPlainLineEnds(withoutByteOrderMark(text), {}).split('\n');
+    for (qsizetype at = 0; at < std::min(lines.size(), maxCaptionLines + 1); ++at) {
+        const QString line = QString::fromUtf8(lines[at]);
+        const QRegularExpressionMatch match = headings.match(line);
+        if (!match.hasMatch() && !line.contains(oneCell))
+            break;
+        if (!match.hasMatch())
+            continue;
+        if (match.captured(1).toLower() != u"key") {
+            return Error{ErrorCode::Invalid,
+                         u"The column \"value\" comes before \"key\". Put the keys first"_s};
+        }
+        return lines.sliced(at).join('\n').prepend(QByteArray(at, '\n'));
+    }
+    return text;
+}
+
 } // namespace
 
 Result<CodeTable> readLookupRows(const QByteArray &text)
 {
-    ASSIGN_OR_RETURN(CodeTable rows, readCodeTable(text));
+    ASSIGN_OR_RETURN(const QByteArray table, withoutLookupCaption(text));
+    ASSIGN_OR_RETURN(CodeTable rows, readCodeTable(table));
     if (!rows.empty() && rows.front().first.toLower() == u"key"
         && rows.front().second.toLower() == u"value")
         rows.erase(rows.begin());

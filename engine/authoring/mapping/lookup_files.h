@@ -12,7 +12,8 @@ namespace millrace::authoring::mapping {
 /// The size of the largest file that is imported as a lookup table.
 inline constexpr qint64 maxLookupFileBytes = 32 << 20;
 
-/// Like readCodeTable(), but leaves out a first row that has the headings "key" and "value".
+/// Like readCodeTable(), but leaves out the headings "key" and "value", and a caption above them.
+/// Also fails with Invalid if they are in the other order.
 Result<CodeTable> readLookupRows(const QByteArray &text);
 
 /// Reads BridgeLink's JSON export, or else CSV in UTF-8. The latter is named after the file. Fails

@@ -47,6 +47,28 @@ bool overlapsToken(QStringView text, qsizetype start, qsizetype end)
     return false;
 }
 
+// A pattern such as ([^|]*) runs on to the next separator if its field is the last of an HL7
+// segment, and would hide the next segment from steps. Returns the part from `start` to `end`
+// without that segment's name.
+QStringView withinSegment(QStringView text, qsizetype start, qsizetype end)
+{
+    constexpr qsizetype nameLength = 3;
+    const QStringView found = text.sliced(start, end - start);
+    const bool isHl7 = text.startsWith(u"MSH|") || text.startsWith(u"FHS|")
+        || text.startsWith(u"BHS|");
+    if (!isHl7 || found.size() <= nameLength || !text.sliced(end).startsWith(u'|'))
+        return found;
+
+    static const QRegularExpression nextName(uR"(\A[\r\n][A-Z][A-Z\d]{2}\z)"_s);
+    if (!found.last(nameLength + 1).contains(nextName) || found.contains(u'|'))
+        return found;
+
+    QStringView value = found.chopped(nameLength);
+    while (value.endsWith(u'\r') || value.endsWith(u'\n'))
+        value.chop(1);
+    return value;
+}
+
 class NoHandler final : public AttachmentHandler
 {
 public:
@@ -250,8 +272,11 @@ private:
         Result<JavaRegexMatch> result = rule.pattern.match(text);
         for (; result && result->hasMatch(); result = rule.pattern.next(text, *result)) {
             const JavaRegexMatch &match = *result;
-            const QStringView found = match.capturedView(group);
-            if (found.trimmed().isEmpty() || match.capturedStart(group) < done)
+            if (match.capturedStart(group) < done)
+                continue;
+            const QStringView found = withinSegment(text, match.capturedStart(group),
+                                                    match.capturedEnd(group));
+            if (found.trimmed().isEmpty())
                 continue;
             if (overlapsToken(text, match.capturedStart(group), match.capturedEnd(group)))
                 continue;
@@ -262,7 +287,7 @@ private:
                 {Attachment::newId(), type, replaced(content.bytes(found), m_inbound)});
             rest += QStringView(text).mid(done, match.capturedStart(group) - done);
             rest += QString::fromLatin1(localAttachmentToken(attachments.back().id));
-            done = match.capturedEnd(group);
+            done = match.capturedStart(group) + found.size();
         }
 
         // Otherwise the unscanned attachments would be stored as part of the message.

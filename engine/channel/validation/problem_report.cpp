@@ -191,7 +191,8 @@ void ProblemReport::properties(const ConnectorConfig &config, const ConnectorTyp
         }
         const QByteArray value = setting ? setting->text : spec.defaultValue;
         const bool isEmpty = value.trimmed().isEmpty();
-        if (isEmpty && type.expectsPayload && spec.key == type.payloadKey) // OIE allows this.
+        // OIE allows this. The default is only for new connectors.
+        if ((isEmpty || !setting) && type.expectsPayload && spec.key == type.payloadKey)
             add(diagnostic("empty-template"_code), location, field);
         const bool hasItems = setting && !setting->children.empty();
         if (isEmpty && !hasItems && !reported.contains(key) && spec.requiredWhen

@@ -40,7 +40,9 @@ QByteArray escaped(const QString &text, const char *separators, bool wholeText)
 class PropertiesReader
 {
 public:
-    explicit PropertiesReader(const QString &text) : m_lines(text.split(QLatin1Char('\n'))) {}
+    explicit PropertiesReader(QString text)
+        : m_lines(text.replace(u"\r\n"_s, u"\n"_s).replace(u'\r', u'\n').split(u'\n'))
+    {}
 
     Result<ConfigurationMap> read();
 
@@ -54,8 +56,7 @@ private:
 
 bool isSpace(QChar c)
 {
-    return c == QLatin1Char(' ') || c == QLatin1Char('\t') || c == QLatin1Char('\f')
-        || c == QLatin1Char('\r');
+    return c == QLatin1Char(' ') || c == QLatin1Char('\t') || c == QLatin1Char('\f');
 }
 
 QString withoutLeadingSpace(const QString &line)
@@ -95,9 +96,7 @@ QString PropertiesReader::logicalLine(qsizetype &at) const
 {
     QString line;
     for (;; ++at) {
-        QString part = withoutLeadingSpace(m_lines[at]);
-        if (part.endsWith(QLatin1Char('\r')))
-            part.chop(1);
+        const QString part = withoutLeadingSpace(m_lines[at]);
         qsizetype slashes = 0;
         while (slashes < part.size() && part[part.size() - 1 - slashes] == QLatin1Char('\\'))
             ++slashes;
