@@ -499,6 +499,7 @@ void DestinationProcessor::forgetRoutesOfAttempt()
 {
     m_message.doubt = m_beforeSend->doubt;
     m_message.routes = m_beforeSend->routes;
+    forgetFailuresOfSend(m_message);
 }
 
 // The response

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <utility>
+#include <vector>
 
 namespace millrace {
 
@@ -10,24 +11,25 @@ namespace {
 
 // Bounds the connections left behind by threads that have exited.
 constexpr size_t maxIdleConnections = 64;
+constexpr std::chrono::seconds inputCheckInterval(1);
 
 } // namespace
 
-void ConnectionPool::start(Socket::Timeout idleTime, Closed closed)
+void ConnectionPool::start(Socket::Timeout idleTime, Closed closed, Received received)
 {
     m_idleTime = idleTime;
     m_closed = std::move(closed);
+    m_received = std::move(received);
     {
         const std::lock_guard lock(m_mutex);
         m_isStarted = true;
     }
-    if (m_idleTime > Socket::Timeout::zero())
-        m_closer = std::jthread([this](std::stop_token stop) { closeExpired(stop); });
+    m_watcher = std::jthread([this](std::stop_token stop) { watch(stop); });
 }
 
 void ConnectionPool::stop()
 {
-    m_closer = std::jthread();
+    m_watcher = std::jthread();
     std::list<Idle> all;
     {
         const std::lock_guard lock(m_mutex);
@@ -38,10 +40,10 @@ void ConnectionPool::stop()
 }
 
 std::optional<PooledConnection> ConnectionPool::take(const ConnectionKey &key,
-                                                     ConnectionOwner owner, QByteArray *unread)
+                                                     ConnectionOwner owner)
 {
     while (std::optional<PooledConnection> connection = pick(key, owner)) {
-        if (connection->socket.discardInput(unread) == SocketOutcome::Done)
+        if (readInput(*connection))
             return connection;
         if (m_closed)
             m_closed(key);
@@ -84,21 +86,46 @@ void ConnectionPool::put(const ConnectionKey &key, PooledConnection connection)
     close(std::move(unwanted));
 }
 
-void ConnectionPool::closeExpired(std::stop_token stop)
+// Returns false if the peer has closed the connection.
+bool ConnectionPool::readInput(PooledConnection &connection)
 {
+    QByteArray unread;
+    const SocketOutcome outcome = connection.socket.discardInput(&unread);
+    if (!unread.isEmpty() && m_received)
+        m_received(unread, connection.lastVerdict);
+    return outcome == SocketOutcome::Done;
+}
+
+// A peer can still reject the last message, and no further one may follow for hours.
+void ConnectionPool::watch(std::stop_token stop)
+{
+    const auto expiryOf = [this](const Idle &idle) {
+        return m_idleTime > Socket::Timeout::zero() ? idle.since + m_idleTime
+                                                    : Clock::time_point::max();
+    };
     while (!stop.stop_requested()) {
         std::list<Idle> old;
+        std::vector<std::pair<QByteArray, QByteArray>> inputs;
         {
             std::unique_lock lock(m_mutex);
-            if (m_idle.empty())
-                m_changed.wait(lock, stop, [this] { return !m_idle.empty(); });
-            else
-                m_changed.wait_until(lock, stop, m_idle.front().since + m_idleTime,
-                                     [] { return false; });
-            const Clock::time_point now = Clock::now();
-            while (!m_idle.empty() && m_idle.front().since + m_idleTime <= now)
+            if (!m_changed.wait(lock, stop, [this] { return !m_idle.empty(); }))
+                return;
+            const Clock::time_point next = std::min<Clock::time_point>(
+                expiryOf(m_idle.front()), Clock::now() + inputCheckInterval);
+            // put() would wake this thread for each message.
+            std::condition_variable_any().wait_until(lock, stop, next, [] { return false; });
+
+            while (!m_idle.empty() && expiryOf(m_idle.front()) <= Clock::now())
                 old.splice(old.end(), m_idle, m_idle.begin());
+            for (Idle &idle : m_idle) {
+                QByteArray unread;
+                (void)idle.connection.socket.discardInput(&unread); // take() drops a broken one.
+                if (!unread.isEmpty() && m_received)
+                    inputs.emplace_back(unread, idle.connection.lastVerdict);
+            }
         }
+        for (const auto &[bytes, lastVerdict] : inputs)
+            m_received(bytes, lastVerdict);
         close(std::move(old));
     }
 }
@@ -106,6 +133,7 @@ void ConnectionPool::closeExpired(std::stop_token stop)
 void ConnectionPool::close(std::list<Idle> connections)
 {
     for (Idle &idle : connections) {
+        readInput(idle.connection);
         idle.connection.socket.finishSending();
         if (m_closed)
             m_closed(idle.key);

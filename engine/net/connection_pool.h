@@ -43,17 +43,18 @@ class ConnectionPool
 {
 public:
     using Closed = std::function<void(const ConnectionKey &)>;
+    /// Gets what the peer has sent while a connection was idle, and its last verdict.
+    using Received = std::function<void(const QByteArray &bytes, const QByteArray &lastVerdict)>;
 
     /// Starts pooling. Connections are closed after `idleTime`, or never if it is zero. `closed` is
-    /// called, on any thread, for each one that the pool closes.
-    void start(Socket::Timeout idleTime, Closed closed);
+    /// called for each one that the pool closes, and `received` within about a second of the input.
+    /// Both are called on any thread, without a lock.
+    void start(Socket::Timeout idleTime, Closed closed, Received received);
     /// Closes the idle connections and any that are put back later.
     void stop();
 
-    /// Removes and returns a live connection, with unread input discarded, or nothing if there is
-    /// none. What the peers have sent meanwhile is appended to `unread`, if that is given.
-    std::optional<PooledConnection> take(const ConnectionKey &key, ConnectionOwner owner,
-                                         QByteArray *unread = nullptr);
+    /// Removes and returns a live connection without unread input, or nothing if there is none.
+    std::optional<PooledConnection> take(const ConnectionKey &key, ConnectionOwner owner);
     /// Adds an idle connection, closing the oldest if the pool is full.
     void put(const ConnectionKey &key, PooledConnection connection);
 
@@ -66,7 +67,8 @@ private:
         std::thread::id thread;
         Clock::time_point since;
     };
-    void closeExpired(std::stop_token stop);
+    void watch(std::stop_token stop);
+    bool readInput(PooledConnection &connection);
     std::optional<PooledConnection> pick(const ConnectionKey &key, ConnectionOwner owner);
     // Call without m_mutex.
     void close(std::list<Idle> connections);
@@ -77,7 +79,8 @@ private:
     bool m_isStarted = false; ///< Guarded by m_mutex.
     Socket::Timeout m_idleTime{0}; ///< Constant after start().
     Closed m_closed; ///< Constant after start().
-    std::jthread m_closer;
+    Received m_received; ///< Constant after start().
+    std::jthread m_watcher;
 };
 
 } // namespace millrace

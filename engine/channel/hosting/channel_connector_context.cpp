@@ -10,6 +10,7 @@
 #include "engine/channel/queue/destination_queue.h"
 #include "engine/channel/scripts/script_contexts.h"
 #include "engine/channel/warnings/message_warnings.h"
+#include "engine/channel/warnings/recorded_failure.h"
 #include "engine/model/diagnostics/diagnostic_table.h"
 
 namespace millrace {
@@ -298,6 +299,21 @@ void ChannelConnectorContext::reportBadFrame(const QString &text, const ByteExce
 void ChannelConnectorContext::reportSourceError(const QString &error)
 {
     channel().compiled().host->sourceFailed(channelId(), error);
+}
+
+void ChannelConnectorContext::reportLateRejection(MessageId id, const Diagnostic &warning)
+{
+    const CompiledChannel &compiled = channel().compiled();
+    if (!compiled.storage.enabled)
+        return recordWarningEvent(u"Message rejected"_s, warning.withoutConfidential().text());
+
+    // The thread that has sent the message may not have stored its status yet.
+    compiled.lateWarnings->of(id)->add(
+        {compiled.store,
+         compiled.storage,
+         {compiled.config.id, id, config().metaDataId},
+         warning,
+         std::bind_front(storeLateRejection, std::cref(compiled), warning)});
 }
 
 void ChannelConnectorContext::recordWarningEvent(const QString &name, const QString &details)

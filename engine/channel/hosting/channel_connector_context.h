@@ -55,6 +55,7 @@ public:
     void connectionChanged(ConnectionState state, const QString &text) override;
     void reportBadFrame(const QString &text, const ByteExcerpt &bytes) override;
     void reportSourceError(const QString &error) override;
+    void reportLateRejection(MessageId id, const Diagnostic &warning) override;
     void recordWarningEvent(const QString &name, const QString &details) override;
 
 private:

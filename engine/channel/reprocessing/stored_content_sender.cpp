@@ -11,6 +11,7 @@
 #include "engine/channel/reprocessing/takeover.h"
 #include "engine/channel/scripts/script_contexts.h"
 #include "engine/channel/warnings/message_warnings.h"
+#include "engine/channel/warnings/recorded_failure.h"
 
 namespace millrace {
 
@@ -83,6 +84,7 @@ ConnectorMessage StoredContentSender::rowWithContentOf(const ConnectorMessage &f
     row.responseMap = state.responseMap;
     row.doubt = state.doubt;
     row.routes = state.routes;
+    forgetFailuresOfSend(row);
     // Keep the old date. Otherwise the messages that the transformer has routed would be older than
     // the row, and would be attributed to an earlier run.
     if (row.routes > 0)

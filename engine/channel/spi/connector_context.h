@@ -193,6 +193,10 @@ public:
     }
     /// Raises an error event, for alerts, about a source failure that belongs to no stored message.
     virtual void reportSourceError(const QString &error) = 0;
+    /// Records that a receiver has rejected a message whose send had succeeded. That makes it a
+    /// failure, or Unconfirmed if `warning` does not have the level Fail. It may block, and a
+    /// failure of the store is logged.
+    virtual void reportLateRejection(MessageId /*id*/, const Diagnostic & /*warning*/) {}
     /// Adds a warning about the channel to the event log. The texts must not quote a message.
     virtual void recordWarningEvent(const QString & /*name*/, const QString & /*details*/) {}
 

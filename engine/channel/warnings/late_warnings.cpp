@@ -20,6 +20,12 @@ Result<void> storeLateWarning(const LateWarnings::Entry &entry)
         return Error{ErrorCode::NotFound, u"The connector message is not stored"_s};
     if (owner->warnings.contains(entry.warning)) // The script has seen the failure.
         return {};
+    if (entry.apply) {
+        WriteBatch batch(id.channelId, entry.storage);
+        entry.apply(*owner, batch);
+        return entry.store->commit(std::move(batch), Durability::Durable);
+    }
+
     // A destination's queue keeps replacing its warnings, so the source gets this one.
     ConnectorMessage &source = message.connectorMessages.front();
     Diagnostic warning = entry.warning;

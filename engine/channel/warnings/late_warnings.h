@@ -40,13 +40,15 @@ public:
     ~LateWarnings();
     Q_DISABLE_COPY_MOVE(LateWarnings)
 
-    /// A warning and the connector message whose script has caused it.
+    /// A warning and the connector message that has caused it.
     struct Entry
     {
         MessageStore *store; ///< Must outlive the LateWarnings.
         StorageSettings storage;
         MessageOrigin message;
         Diagnostic warning;
+        /// If set, it stores the warning and its consequences with that connector message.
+        std::function<void(ConnectorMessage, WriteBatch &)> apply = {};
     };
     void add(Entry entry);
 

@@ -3,6 +3,7 @@
 
 #include "engine/channel/faults/error_events.h"
 #include "engine/channel/warnings/warning_policy.h"
+#include "engine/model/diagnostics/diagnostic_table.h"
 
 namespace millrace {
 
@@ -24,6 +25,35 @@ void storeAsFailed(const CompiledChannel &compiled, ConnectorMessage row, Messag
                  row.processingError);
     if (!compiled.storage.enabled)
         compiled.unstoredFailures->note(row);
+}
+
+void storeLateRejection(const CompiledChannel &compiled, const Diagnostic &warning,
+                        ConnectorMessage row, WriteBatch &batch)
+{
+    if (row.status != MessageStatus::Sent) // It has failed already, or is being sent again.
+        return;
+
+    if (!compiled.warningPolicy.isOff(warning)) {
+        const Diagnostics known = row.warnings;
+        row.addWarning(warning);
+        batch.storeWarnings(row);
+        reportWarnings(compiled, row, known);
+    }
+    if (compiled.warningPolicy.failing({warning}, WarningReach::Itself).isEmpty()) {
+        row.addUnconfirmedReason(UnconfirmedReason::IgnoredNack);
+        return batch.updateUnconfirmedReason(row);
+    }
+    row.sendResult = SendResult::Refused;
+    storeAsFailed(compiled, std::move(row), MessageStatus::Sent, {warning}, batch);
+}
+
+void forgetFailuresOfSend(ConnectorMessage &row)
+{
+    const bool hasRouteFailedBefore = row.doubt == UnconfirmedReason::FailedRouting;
+    row.warnings.removeIf([hasRouteFailedBefore](const Diagnostic &each) {
+        return each.type().reach == WarningReach::Itself
+            && !(hasRouteFailedBefore && each.is("routing-failed"_code));
+    });
 }
 
 } // namespace millrace

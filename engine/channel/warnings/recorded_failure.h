@@ -11,4 +11,12 @@ namespace millrace {
 void storeAsFailed(const CompiledChannel &compiled, ConnectorMessage row, MessageStatus stored,
                    const Diagnostics &causes, WriteBatch &batch);
 
+/// Adds to `batch` that the receiver has rejected `row` after its send had succeeded. Thread-safe.
+void storeLateRejection(const CompiledChannel &compiled, const Diagnostic &warning,
+                        ConnectorMessage row, WriteBatch &batch);
+
+/// Removes the warnings with the reach Itself that an earlier send of `row` has left, given that
+/// its ConnectorMessage::doubt is again what it was before that send.
+void forgetFailuresOfSend(ConnectorMessage &row);
+
 } // namespace millrace

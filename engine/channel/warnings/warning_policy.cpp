@@ -62,8 +62,10 @@ Result<void> WarningPolicy::check(const Diagnostics &warnings, ContentCheck chec
 QString failureText(const Diagnostics &causes)
 {
     QStringList lines;
-    for (const Diagnostic &cause : causes)
+    for (Diagnostic cause : causes) {
+        cause.origin = Diagnostic::Origin::Other; // A list of errors has no room for "Script:".
         lines += (cause.text() + u' ' + cause.type().plainRemedy()).trimmed();
+    }
     lines.removeDuplicates();
     return lines.join(u'\n');
 }

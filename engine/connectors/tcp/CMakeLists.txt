@@ -7,6 +7,7 @@ millrace_add_module(millrace_connector_tcp
     SOURCES
         frame_codec.cpp
         frame_source.cpp
+        late_replies.cpp
         tcp_clients.cpp
         tcp_listener.cpp
         tcp_sender.cpp

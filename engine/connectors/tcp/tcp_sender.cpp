@@ -364,9 +364,12 @@ Result<void> TcpSender::start()
     if (m_settings.serverMode)
         return listen();
     if (m_settings.keepConnectionOpen)
-        m_connections.start(m_settings.sendTimeout, [this](const ConnectionKey &key) {
-            context().connectionChanged(ConnectionState::Disconnected, key.remote.text());
-        });
+        m_connections.start(
+            m_settings.sendTimeout,
+            [this](const ConnectionKey &key) {
+                context().connectionChanged(ConnectionState::Disconnected, key.remote.text());
+            },
+            std::bind_front(&TcpSender::checkUnread, this));
     return {};
 }
 
@@ -437,11 +440,8 @@ Response TcpSender::sendToServer(const ConnectionKey &key, const Request &reques
 {
     std::optional<PooledConnection> connection;
     if (m_settings.keepConnectionOpen) {
-        QByteArray unread;
         connection = m_connections.take(
-            key, m_settings.severalQueueThreads ? ConnectionOwner::Own : ConnectionOwner::Any,
-            &unread);
-        checkUnread(unread, connection ? connection->lastVerdict : QByteArray(), *request.message);
+            key, m_settings.severalQueueThreads ? ConnectionOwner::Own : ConnectionOwner::Any);
     }
     if (!connection) {
         Result<Socket> connected = connect(key, stop);
@@ -470,7 +470,7 @@ Response TcpSender::sendToClients(ConnectorMessage &message, const Request &requ
 {
     std::vector<Response> responses;
     const auto sendToOne = [&](PooledConnection &client) {
-        checkUnread(std::exchange(client.unread, {}), client.lastVerdict, message);
+        checkUnread(std::exchange(client.unread, {}), client.lastVerdict);
         bool isReusable = false;
         responses.push_back(exchange(client, request, stop, isReusable));
         return isReusable;
@@ -591,7 +591,7 @@ Response TcpSender::receiveReply(PooledConnection &connection, ConnectorMessage 
                 && verdictOf(m_encoding.decode(*content)) == connection.lastVerdict)
                 repeated = content;
             hasLateReply = true;
-            warnOfLateRejection(*content, connection.lastVerdict, message);
+            checkLateReply(*content, connection.lastVerdict);
             content = reader.takeFrame();
         }
         if (!content && outcome == SocketOutcome::Done && !reader.isInFrame()
@@ -620,8 +620,9 @@ Response TcpSender::receiveReply(PooledConnection &connection, ConnectorMessage 
         if (const std::optional<Diagnostic> warning = m_encoding.mismatchWith(response.message))
             message.addWarning(*warning);
         connection.lastVerdict = verdictOf(response.message);
+        m_lateReplies.remember(response.message, message.messageId);
         while (const std::optional<QByteArray> further = reader.takeFrame())
-            warnOfLateRejection(*further, connection.lastVerdict, message);
+            checkLateReply(*further, connection.lastVerdict);
         response.statusMessage = u"Message successfully sent."_s;
         return response;
     }
@@ -674,30 +675,21 @@ Response TcpSender::receiveReply(PooledConnection &connection, ConnectorMessage 
 }
 
 // `unread` has arrived while the connection was idle.
-void TcpSender::checkUnread(const QByteArray &unread, const QByteArray &lastVerdict,
-                            ConnectorMessage &message) const
+void TcpSender::checkUnread(const QByteArray &unread, const QByteArray &lastVerdict)
 {
     if (unread.isEmpty() || m_settings.ignoreResponse)
         return;
     FrameReader reader(m_settings.frame, m_settings.maxFrameBytes);
     reader.feed(unread);
     while (const std::optional<QByteArray> reply = reader.takeFrame())
-        warnOfLateRejection(*reply, lastVerdict, message);
+        checkLateReply(*reply, lastVerdict);
 }
 
-// The message that `reply` is about has its status already, so only the one at hand can tell.
-void TcpSender::warnOfLateRejection(const QByteArray &reply, const QByteArray &lastVerdict,
-                                    ConnectorMessage &message) const
+void TcpSender::checkLateReply(const QByteArray &reply, const QByteArray &lastVerdict)
 {
     const QByteArray text = m_encoding.decode(reply);
-    const QByteArray code = negativeAcknowledgementCode(text);
-    if (code.isEmpty() || (!lastVerdict.isEmpty() && verdictOf(text) == lastVerdict))
-        return;
-    static const QRegularExpression plain(uR"(\A[\w.:-]{1,64}\z)"_s);
-    Diagnostic warning = diagnostic("late-rejection"_code, {QString::fromLatin1(code)});
-    if (const QString id = QString::fromUtf8(acknowledgedControlId(text)); id.contains(plain))
-        warning.arguments += id;
-    message.addWarning(warning);
+    if (verdictOf(text) != lastVerdict)
+        m_lateReplies.examine(text);
 }
 
 Response TcpSender::failure(MessageStatus status, SendResult result, const QString &peer,

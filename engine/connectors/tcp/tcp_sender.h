@@ -3,6 +3,7 @@
 
 #include "engine/channel/spi/connector_type.h"
 #include "engine/connectors/tcp/frame_codec.h"
+#include "engine/connectors/tcp/late_replies.h"
 #include "engine/connectors/tcp/tcp_clients.h"
 #include "engine/net/connection_pool.h"
 #include "engine/text/charset.h"
@@ -75,16 +76,15 @@ private:
                       bool &isReusable);
     Response receiveReply(PooledConnection &connection, ConnectorMessage &message,
                           const StopSignal &stop, bool &isReusable);
-    void checkUnread(const QByteArray &unread, const QByteArray &lastVerdict,
-                     ConnectorMessage &message) const;
-    void warnOfLateRejection(const QByteArray &reply, const QByteArray &lastVerdict,
-                             ConnectorMessage &message) const;
+    void checkUnread(const QByteArray &unread, const QByteArray &lastVerdict);
+    void checkLateReply(const QByteArray &reply, const QByteArray &lastVerdict);
     Response failure(MessageStatus status, SendResult result, const QString &peer,
                      const QString &what, const QString &detail = {});
 
     const TcpSenderSettings m_settings;
     const TextEncoding m_encoding;
     SharedTls m_tls; ///< Constant while started.
+    LateReplies m_lateReplies{context()};
     ConnectionPool m_connections;
     std::unique_ptr<TcpClients> m_clients; ///< Set while started in server mode.
 };

@@ -297,11 +297,18 @@ std::vector<DiagnosticType> deliveryWarningRows()
                     "as the data type of the response."}}},
         {.code = "late-rejection",
          .category = DiagnosticCategory::Message,
+         .level = DiagnosticLevel::Fail,
+         .choice = LevelChoice::Any,
+         .reach = WarningReach::Itself,
          .lifetime = WarningLifetime::Message,
-         .confidentialLabel = "Control ID",
-         .meaning = "A TCP Sender's peer rejects a message in a second acknowledgment, as in "
-                    "HL7's enhanced mode. The next message on that connection gets the warning.",
-         .texts = {{"", "In a later acknowledgment (%1), the peer has rejected a message."},
+         .confidentialLabel = "Reply",
+         .meaning = "A TCP Sender's peer has accepted the message, and then [rejected "
+                    "it](connectors/tcp.md#tcp-sender) in a second acknowledgment. With another "
+                    "level than Fail, the message is Unconfirmed.",
+         .remedy = "Correct what the receiver objects to, and send the message again.",
+         .texts = {{"own",
+                    "The receiver has rejected the message in a second acknowledgment (%1)."},
+                   {"", "In a later acknowledgment (%1), the peer has rejected a message."},
                    {"plain", "%1"}}},
         {.code = "partial-delivery",
          .category = DiagnosticCategory::Message,
