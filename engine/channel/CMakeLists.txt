@@ -85,6 +85,7 @@ millrace_add_module(millrace_channel
         settings/username_token.cpp
         spi/connector_context.cpp
         spi/connector_registry.cpp
+        spi/decoded_text.cpp
         spi/encoded_text.cpp
         spi/outgoing_message.cpp
         spi/poll_schedule.cpp
@@ -111,6 +112,7 @@ millrace_add_module(millrace_channel
         validation/variable_uses.cpp
         wait_graph.cpp
         warnings/incomplete_input.cpp
+        warnings/kept_bytes_check.cpp
         warnings/late_warnings.cpp
         warnings/message_warnings.cpp
         warnings/payload_structure.cpp

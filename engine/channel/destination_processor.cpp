@@ -17,6 +17,7 @@
 #include "engine/channel/reprocessing/stored_content.h"
 #include "engine/channel/reprocessing/takeover.h"
 #include "engine/channel/scripts/script_contexts.h"
+#include "engine/channel/warnings/kept_bytes_check.h"
 #include "engine/channel/warnings/message_warnings.h"
 #include "engine/channel/warnings/recorded_failure.h"
 #include "engine/channel/warnings/send_checks.h"
@@ -363,6 +364,9 @@ Result<void> DestinationProcessor::checkContent(const OutgoingContent &content, 
 
     for (const Diagnostic &warning :
          checkOutgoing(m_compiled, m_processing, m_destination, m_message, *content.properties))
+        m_message.addWarning(warning);
+    for (const Diagnostic &warning :
+         checkKeptBytes(m_compiled, m_processing, m_destination, m_message, *content.properties))
         m_message.addWarning(warning);
     return m_compiled.warningPolicy.check(run.sourceDamage + m_message.warnings.mid(skipped),
                                           run.contentCheck);

@@ -55,14 +55,6 @@ class Audit:
                 entry, message_id, codes[-1]
             )
             yield from ((rule, f"{message_id}: {text}") for rule, text in findings)
-            for row in self._rows(entry, message_id):
-                if (
-                    self.model.has_invalid_bytes(message_id)
-                    and row.is_finished
-                    and not row.is_interrupted
-                    and not row.warnings(0)
-                ):
-                    yield Rule.WARNING, f"{message_id}: the source replaced invalid bytes without a warning"
         for name, rows in self.stored.items():
             yield from check_order(f"channel {name}", [row.id for row in rows])
             for row in rows:

@@ -92,9 +92,9 @@ class Outcome:
     may_fail_earlier: bool = False  # at a destination on the way to this one
 
     def allows(self, content):
-        """Malformed UTF-8 may pass through unchanged, or become U+FFFD. The model does not know the IDs in a token."""
+        """Malformed UTF-8 passes through unchanged. The model does not know the IDs in a token."""
         content = re.sub(rb"(\|DOC\|\|\$\{ATTACH:\w+):\d+:[0-9a-f-]{36}}", rb"\1:*}", content)
-        return content in (self.content, self.content.replace("\ufffd".encode(), INVALID_BYTE))
+        return content == self.content.replace("\ufffd".encode(), INVALID_BYTE)
 
 
 def render(template, text):
@@ -210,6 +210,8 @@ class Model:
                 outcome = Outcome({"FILTERED"})
             elif message_id in destination.throws_on:
                 outcome, chain_has_ended = Outcome({"ERROR"}), True
+            elif destination.transport is Transport.ROUTER and self.has_invalid_bytes(message_id):
+                outcome = Outcome({"ERROR"})  # Its script reads them.
             elif message_id in destination.misroutes:
                 outcome = Outcome({"SENT"}, is_doubtful=True, rule=Rule.ROUTE)
             else:
@@ -234,6 +236,8 @@ class Model:
         content, answers = text.encode(destination.charset, "replace"), destination.answers_to(
             message_id
         )
+        if content.decode(destination.charset) != text:
+            return Outcome({"ERROR"})
         is_taken = answers[-1] in TAKEN
         # The AS4 Sender only hands over. What fails after that is undelivered work.
         statuses = {"SENT" if is_taken or destination.transport is Transport.AS4 else "ERROR"}
@@ -244,10 +248,8 @@ class Model:
             statuses.add("ERROR")  # AMQP text must be valid.
         if Answer.CORRUPT_GZIP in answers or Answer.CUT_BODY in answers:
             statuses.add("ERROR")  # The promise is only that the request is not repeated.
-        is_doubtful = (
-            destination.template is Template.UNSET_VARIABLE
-            or content.decode(destination.charset) != text
-            or leaves_token(destination, text)
+        is_doubtful = destination.template is Template.UNSET_VARIABLE or leaves_token(
+            destination, text
         )
         return Outcome(
             statuses, content, is_taken, is_doubtful, special_rule(destination, answers, content)

@@ -34,13 +34,6 @@ Diagnostic emptyFormWarning(const RawMessage &raw)
 
 } // namespace
 
-bool hasUndecodableBytes(const QByteArray &text)
-{
-    // Searching for one byte is much faster. Connectors that build XML write a reference.
-    return !text.isValidUtf8() || (text.contains('\xef') && text.contains("\ufffd"))
-        || (text.startsWith('<') && text.contains("&#65533;"));
-}
-
 Diagnostics inputWarnings(const RawMessage &raw, const QStringList &mappedTitles)
 {
     Diagnostics warnings;
@@ -52,8 +45,6 @@ Diagnostics inputWarnings(const RawMessage &raw, const QStringList &mappedTitles
     if (raw.content.isEmpty() && raw.attachments.empty() && !isRequestWithoutBody(raw))
         warnings += isRequestWithForm(raw) ? emptyFormWarning(raw)
                                            : diagnostic("empty-message"_code);
-    else if (raw.form == ContentForm::Text && hasUndecodableBytes(raw.content))
-        warnings += diagnostic("invalid-bytes"_code);
 
     if (const auto moved = movedColumnWarning(raw.sourceMap, mappedTitles))
         warnings.prepend(*moved);

@@ -16,9 +16,6 @@ namespace millrace {
 
 enum class WarningLifetime;
 
-/// Returns whether decoded `text` has U+FFFD, or malformed UTF-8, which becomes that once a script
-/// reads it.
-bool hasUndecodableBytes(const QByteArray &text);
 /// Returns the warnings about what a source received. See ChannelServices for `mappedTitles`.
 Diagnostics inputWarnings(const RawMessage &raw, const QStringList &mappedTitles);
 /// Returns the warnings of `source` that still hold if its Raw content is processed again, but

@@ -52,7 +52,7 @@ std::vector<DiagnosticType> textWarnings()
          .texts = {{"", "The output has characters that %1 lacks."},
                    {"field", "%2 has characters that %1 lacks."},
                    {"unknown", "The output declares an unknown character set, and is not ASCII."},
-                   {"script", "A script has encoded characters that %1 lacks."}}},
+                   {"script", "Characters were encoded in %1, which lacks them."}}},
         {.code = "damaged-reply",
          .category = DiagnosticCategory::Message,
          .meaning = "A listener's encoding lacks characters of its reply. The reply is sent with "

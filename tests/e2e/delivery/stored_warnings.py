@@ -50,23 +50,6 @@ ALERT = """<alertModel version="4.5.2"><id>{0}</id><name>{0}</name><enabled>true
 
 
 @check
-def utf8_that_is_read_as_latin1_warns(box):
-    port = reserve_port()
-    box.serve(box.channel("in", local_source(HTTP, port)))
-    for body, kind in [
-        ("Zoë".encode(), "text/plain"),
-        ("Zoë".encode("latin-1"), "text/plain"),
-        ("Zoë".encode(), "text/plain; charset=UTF-8"),
-        ('"Zoë"'.encode(), "application/json"),
-        ("Zoë".encode(), "application/pdf"),
-        (b"Zoe", "text/plain"),
-    ]:
-        request = urllib.request.Request(f"http://127.0.0.1:{port}/", body, {"Content-Type": kind})
-        urllib.request.urlopen(request).close()
-    expect(warned(box, "in", "looks like UTF-8", 0), [1])
-
-
-@check
 def parameters_that_are_left_out_warn(box):
     sender = http_sender(Peer(box, Http, OK), useParametersVariable=True, parametersVariable="p")
     step = """var values = {text: 'a=1', object: {a: 1}, empty: {}, java: new java.util.HashMap()};
@@ -219,7 +202,7 @@ def a_late_rejection_and_a_false_msh_18_warn(box):
 
 
 @check
-def replaced_characters_warn_or_fail(box):
+def characters_that_an_encoding_lacks_fail(box):
     web, mail, tcp = (
         Peer(box, Http, reply(200)),
         Peer(box, Smtp, b"250 ok\r\n"),
@@ -247,21 +230,11 @@ def replaced_characters_warn_or_fail(box):
     box.serve(*(box.channel(name, destination=sender) for name, sender in senders.items()))
     for name in senders:
         box.send(name, DOSE)
-    box.wait_for("tcp", sent=1)
-    expect(outcomes(box, "file"), [("SENT", 1)])
-    make_strict(box)
-    for name in senders:
-        box.send(name, DOSE)
         box.send(name, b"plain")
-        box.wait_for(name, sent=2)
-        expect((name, outcomes(box, name)), (name, [("SENT", 1), ("ERROR", 1), ("SENT", 0)]))
-    expect([len(peer.received) for peer in (web, mail, tcp)], [4, 2, 2])
-    expect((box.folder / "out").read_bytes(), b"5 ?g ?3plain")
-    found = box.output("messages", "--channel", "file", "--warnings").splitlines()
-    expect(
-        sorted(json.loads(line)["messageId"] for line in found),
-        [m["messageId"] for m in box.engine.messages("file")[:2]],
-    )
+        box.wait_for(name, sent=1)
+        expect((name, outcomes(box, name)), (name, [("ERROR", 1), ("SENT", 0)]))
+    expect([len(peer.received) for peer in (web, mail, tcp)], [2, 1, 1])
+    expect((box.folder / "out").read_bytes(), b"plain")
 
 
 @check

@@ -436,8 +436,8 @@ def frame_in_another_encoding(folder):
             "it is not acknowledged",
         )
     expect(
-        "invalid in the source's encoding" in pathlib.Path(engine.log.name).read_text(),
-        "there is no warning",
+        "invalid-bytes" not in pathlib.Path(engine.log.name).read_text(),
+        "a field that no step reads is reported",
     )
 
 

@@ -12,7 +12,7 @@ from scripted_peers import Http, Peer, http_sender, reply
 from session import EditorSession
 from warning_checks import OK, RETRIES, InTurn
 
-INVALID = "\ufffd"  # gives the source a warning
+MISMATCH = {"code": "charset-mismatch"}
 
 
 def warned(box):
@@ -60,8 +60,9 @@ def resend(box, number, *options):
 def resolving_warnings_leaves_failures_open(box):
     sender = http_sender(Peer(box, Http, reply(500)), content="${mnr}")
     box.serve(box.channel("out", destination=sender))
-    box.send_all("out", ["a", "b", INVALID])
-    everything = [("", 1, 3), ("invalid-bytes", 0, 1), ("unset-variable", 1, 3)]
+    box.send_all("out", ["a", "b"])
+    box.send_all("out", ["c"], warnings=[MISMATCH])
+    everything = [("", 1, 3), ("charset-mismatch", 0, 1), ("unset-variable", 1, 3)]
     expect(groups(box), everything)
 
     key = box.json("errors", "--channel", "out", "--query", "cause:unset-variable")[0]["cause"]
@@ -69,7 +70,7 @@ def resolving_warnings_leaves_failures_open(box):
     expect((warned(box), groups(box)), (1, everything[:2]))
     expect(groups(box, "--query", "has:resolved-warning"), [("unset-variable", 1, 0)])
     expect(found(box, "has:warning cause:unset-variable"), [])
-    expect(found(box, "warning:mnr note:phoned -cause:invalid-bytes"), [1, 2])
+    expect(found(box, "warning:mnr note:phoned -cause:charset-mismatch"), [1, 2])
     row = box.engine.messages("out")[0]["connectorMessages"][1]
     expect(
         [row["warningCodes"], row["warningsResolved"], row["warningNote"]],

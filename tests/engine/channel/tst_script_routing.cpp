@@ -202,7 +202,7 @@ private Q_SLOTS:
         QVERIFY(h->deploy());
         QCOMPARE(textsOf(h->process("é?").connectorMessages.front().warnings), QStringList());
         QCOMPARE(textsOf(h->process("€").connectorMessages.front().warnings),
-                 {u"Script: Characters that ISO-8859-1 lacks were replaced by \"?\"."_s});
+                 {u"Script: Characters were encoded in ISO-8859-1, which lacks them."_s});
     }
 
     void anUnsetVariableInAnAcknowledgmentIsAWarning()

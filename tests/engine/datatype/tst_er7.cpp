@@ -160,7 +160,7 @@ void TestEr7::writesWhatOtherCharactersNeed()
     QVERIFY(xml.contains("<MSH.5.1>\x01</MSH.5.1>"));
     QVERIFY(xml.contains("<MSH.6.1>a\tb</MSH.6.1>"));
     QVERIFY(xml.contains("<MSH.7.1>&lt;&gt;&quot;&apos;</MSH.7.1>"));
-    QVERIFY(xml.contains("<MSH.8.1>&#65533;</MSH.8.1>")); // no UTF-8
+    QVERIFY(xml.contains("<MSH.8.1>\xff</MSH.8.1>")); // a kept byte
     QVERIFY(toEr7(xml).startsWith(header + "|é😀|\x01|a\tb|<>\"'|"));
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/literals.h"
 #include "engine/text/charset.h"
+#include "engine/text/kept_bytes.h"
 #include "tests/support/test_main.h"
 
 namespace tst_charset {
@@ -50,6 +51,29 @@ private Q_SLOTS:
         row("UTF-16LE", "\ufeffa", "fffe6100");
     }
 
+    void keepsContradictingBytes()
+    {
+        const auto row = [](const char *name, const char *hex, const char *start) {
+            const Charset charset = Charset::find(QString::fromUtf8(name)).value();
+            const QByteArray bytes = QByteArray::fromHex(hex);
+            QVERIFY(!charset.decode(bytes));
+            const QByteArray text = charset.keep(bytes);
+            QVERIFY(hasKeptBytes(text));
+            const TextRun first = textRunsOf(text).first();
+            QCOMPARE(first.isKept ? QByteArray() : first.content, start);
+            QCOMPARE(withRestoredBytes(text), bytes);
+            QCOMPARE(withRestoredBytes(withEscapedBytes(text)), bytes);
+            QCOMPARE(charset.fromUtf8(text), bytes);
+        };
+        row("UTF-8", "61b567", "a");
+        row("UTF-8", "61edb280", "a"); // It looks like an escape.
+        row("UTF-8", "61edb280ff", "a");
+        row("ISO-8859-1", "61c3bc", "a");
+        row("US-ASCII", "61e9", "a");
+        row("Shift_JIS", "61837cff", "a"); // 7c is the second byte of a character.
+        row("UTF-16BE", "006100", "");
+    }
+
     void decodesLikeJava()
     {
         const auto row = [](const char *name, const char *hex, const char *text) {
@@ -59,7 +83,10 @@ private Q_SLOTS:
 
             MemorySource memory(bytes);
             Utf8Source source(memory, charset);
-            QCOMPARE(readAll(source).value(), text);
+            const QByteArray streamed = readAll(source).value();
+            const bool isMalformed = QByteArrayView(text).contains("\ufffd");
+            QCOMPARE(isMalformed ? charset.fromUtf8(streamed) : streamed,
+                     isMalformed ? bytes : text);
 
             CharsetDecoder decoder(charset);
             QByteArray byteByByte;

@@ -872,7 +872,8 @@ void tst_MessageActions::reprocessFollowsTheSelectedErrorGroup()
 void tst_MessageActions::sendWithWarning()
 {
     RawMessage raw;
-    raw.content = "MSH|^~\\&|A|B|C|D|2026||ADT^A01|1|P|2.5\rPID|1||\ufffd\r";
+    raw.content = "MSH|^~\\&|A|B|C|D|2026||ADT^A01|1|P|2.5\rPID|1||7\r";
+    raw.warnings = {diagnostic("charset-mismatch"_code, {u"ISO-8859-1"_s, u"UTF-8"_s})};
     QVERIFY(m_engine->messages().send(m_channel, raw).result());
 }
 

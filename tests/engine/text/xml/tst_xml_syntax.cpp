@@ -77,7 +77,7 @@ private Q_SLOTS:
         QCOMPARE(XmlEscaper("", Range::Supplementary).escaped(wide),
                  "\x0b\xed\x95\x9c&#128512;&#55357;\xf0");
         QCOMPARE(XmlEscaper("", Range::NonAscii).escaped(wide),
-                 "\x0b&#54620;&#128512;&#65533;&#65533;");
+                 "\x0b&#54620;&#128512;&#65533;\xf0");
         QCOMPARE(XmlEscaper("'", Range::NonPrintableAscii).escaped("'\x0b\x7f"),
                  "&apos;&#11;&#127;");
         QCOMPARE(XmlEscaper("", Range::HexadecimalControls).escaped("\r\n\x1c"), "&#xd;\n&#x1c;");

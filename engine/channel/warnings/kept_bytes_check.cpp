@@ -1,0 +1,169 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/channel/warnings/kept_bytes_check.h"
+
+#include "engine/base/literals.h"
+#include "engine/channel/warnings/message_warnings.h"
+#include "engine/channel/warnings/send_checks.h"
+#include "engine/model/diagnostics/diagnostic_table.h"
+#include "engine/model/message/kept_bytes_damage.h"
+#include "engine/text/byte_order_mark.h"
+#include "engine/text/kept_bytes.h"
+
+#include <algorithm>
+
+namespace millrace {
+
+namespace {
+
+// The entries of a source map that have U+FFFD for bytes that are not UTF-8.
+const QStringList undecodableNames = {u"originalFilename"_s, u"fileDirectory"_s, u"headers"_s};
+
+// Searching for one byte is much faster.
+bool hasReplacementCharacter(const QByteArray &text)
+{
+    return text.contains('\xef') && text.contains("\ufffd");
+}
+
+bool mayHaveReplacementCharacter(const QByteArray &text)
+{
+    return hasReplacementCharacter(text) || text.toLower().contains("fffd")
+        || text.contains("&#65533;");
+}
+
+bool treeHasReplacementCharacter(const PropertyTree &tree)
+{
+    return mayHaveReplacementCharacter(tree.text)
+        || std::ranges::any_of(tree.children, treeHasReplacementCharacter);
+}
+
+// Judges the texts of one send. The message's inputs are loaded only if a text is suspect.
+class KeptBytesCheck
+{
+public:
+    KeptBytesCheck(const CompiledChannel &compiled, const ProcessingContext &processing,
+                   const Destination &destination, const ConnectorMessage &message)
+        : m_compiled(compiled), m_processing(processing), m_destination(destination),
+          m_message(message)
+    {}
+
+    std::optional<Diagnostic> damageIn(const PropertyTree &setting, const QByteArray &key)
+    {
+        const KeptBytes form = keptBytesIn(setting.text);
+        if (form != KeptBytes::None && !mayPass(setting.text, form, key))
+            return keptBytesDamage(setting.text, u"The channel has converted"_s);
+        if (hasReplacementCharacter(setting.text)) {
+            if (std::optional<Diagnostic> damage = damageOfReplacement(key))
+                return damage;
+        }
+        for (const PropertyTree &child : setting.children) {
+            if (std::optional<Diagnostic> damage = damageIn(child, key))
+                return damage;
+        }
+        return std::nullopt;
+    }
+
+private:
+    const QByteArrayList &inputs()
+    {
+        if (!m_inputs) {
+            m_inputs = sourcesAtDestination(m_compiled, m_processing, m_message).received;
+            if (m_processing.received) // It has the tokens of attachments, like the output.
+                *m_inputs += *m_processing.received;
+        }
+        return *m_inputs;
+    }
+
+    bool mayPass(const QByteArray &text, KeptBytes form, const QByteArray &key)
+    {
+        const OutgoingProperties &properties = m_destination.properties();
+        const bool isContent = std::ranges::count(properties.contentKeys(), key) > 0;
+        const bool isPlainPayload = form == KeptBytes::Plain && key == properties.payloadKey()
+            && !properties.hasXmlPayload();
+        const bool connectorTakesThem = m_destination.passesKeptBytes() ? isContent
+                                                                        : isPlainPayload;
+        return connectorTakesThem && (startsAsHl7(text) || isRelayed(text));
+    }
+
+    static bool startsAsHl7(const QByteArray &text)
+    {
+        const QByteArrayView start = QByteArrayView(text).sliced(byteOrderMarkSize(text)).trimmed();
+        return start.startsWith("MSH") || start.startsWith("FHS") || start.startsWith("BHS");
+    }
+
+    bool isRelayed(const QByteArray &text)
+    {
+        const auto isCarried = [&text](const QByteArray &input) {
+            return hasKeptBytes(input) && text.contains(input);
+        };
+        if (m_message.encoded && isCarried(m_message.encoded->data)) {
+            const bool isTransformed = m_compiled.sourceFilterTransformer->isActive()
+                || m_destination.filterTransformer().isActive();
+            if (!isTransformed || startsAsHl7(m_message.encoded->data))
+                return true;
+        }
+        return std::ranges::any_of(inputs(), isCarried);
+    }
+
+    // A U+FFFD that the sender or the channel's author wrote is data.
+    std::optional<Diagnostic> damageOfReplacement(const QByteArray &key)
+    {
+        const PropertyTree *configured = m_destination.config().properties.find(key);
+        if (configured != nullptr && treeHasReplacementCharacter(*configured))
+            return std::nullopt;
+
+        // The inputs include the values of the source map.
+        const auto writers = std::ranges::count_if(inputs(), mayHaveReplacementCharacter);
+        const auto names = std::ranges::count_if(undecodableNames, [this](const QString &name) {
+            return m_message.sourceMap.value(name).toText().contains(QChar::ReplacementCharacter);
+        });
+        if (names > 0 && writers == names)
+            return diagnostic("invalid-bytes/name"_code);
+        const bool hasUndecodedInput = std::ranges::any_of(
+            inputs(), [](const QByteArray &input) { return hasKeptBytes(input); });
+        if (hasUndecodedInput && writers == 0)
+            return diagnostic("invalid-bytes/replaced"_code);
+        return std::nullopt;
+    }
+
+    const CompiledChannel &m_compiled;
+    const ProcessingContext &m_processing;
+    const Destination &m_destination;
+    const ConnectorMessage &m_message;
+    std::optional<QByteArrayList> m_inputs;
+};
+
+} // namespace
+
+Diagnostics checkKeptBytes(const CompiledChannel &compiled, const ProcessingContext &processing,
+                           const Destination &destination, const ConnectorMessage &message,
+                           const PropertyTree &properties)
+{
+    KeptBytesCheck check(compiled, processing, destination, message);
+    for (const QByteArray &key : destination.properties().outputKeys()) {
+        const PropertyTree *setting = properties.find(key);
+        if (setting == nullptr)
+            continue;
+        if (const std::optional<Diagnostic> damage = check.damageIn(*setting, key))
+            return {*damage};
+    }
+    return {};
+}
+
+void reportKeptBytes(ConnectorMessage &message, const DataType &type, const QByteArray &content,
+                     FilterTransformer::Verdict verdict)
+{
+    const bool hasFailed = verdict == FilterTransformer::Verdict::Failed;
+    const bool isParsedWhole = type.serializationKind() == SerializationKind::Json;
+    if ((!hasFailed && !isParsedWhole) || !hasKeptBytes(content))
+        return;
+
+    if (hasFailed) {
+        const Diagnostic cause = keptBytesDamage(content, u"The message has"_s);
+        message.processingError += u'\n' + cause.text() + u' '
+            + QString::fromUtf8(cause.type().remedy);
+    } else {
+        message.addWarning(scriptWarning(keptBytesDamage(content, u"A script has read"_s)));
+    }
+}
+
+} // namespace millrace
