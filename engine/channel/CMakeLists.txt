@@ -83,6 +83,7 @@ millrace_add_module(millrace_channel
         settings/outgoing_properties.cpp
         settings/setting_variables.cpp
         settings/username_token.cpp
+        settings/value_escaping.cpp
         spi/connector_context.cpp
         spi/connector_registry.cpp
         spi/decoded_text.cpp
@@ -95,12 +96,12 @@ millrace_add_module(millrace_channel
         spi/sql_template.cpp
         spi/template_text.cpp
         spi/template_values.cpp
+        validation/bare_variables.cpp
         validation/channel_access.cpp
         validation/channel_check.cpp
         validation/channel_scripts.cpp
         validation/content_check.cpp
         validation/foreign_paths.cpp
-        validation/literal_words.cpp
         validation/mistake_check.cpp
         validation/name_check.cpp
         validation/named_items.cpp
@@ -111,8 +112,10 @@ millrace_add_module(millrace_channel
         validation/template_index.cpp
         validation/variable_uses.cpp
         wait_graph.cpp
+        warnings/channel_wording.cpp
         warnings/incomplete_input.cpp
         warnings/kept_bytes_check.cpp
+        warnings/known_damage.cpp
         warnings/late_warnings.cpp
         warnings/message_warnings.cpp
         warnings/payload_structure.cpp

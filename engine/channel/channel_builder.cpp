@@ -12,8 +12,8 @@
 #include "engine/channel/scripts/script_contexts.h"
 #include "engine/channel/settings/setting_variables.h"
 #include "engine/channel/spi/streamed_attachments.h"
+#include "engine/channel/validation/bare_variables.h"
 #include "engine/channel/validation/foreign_paths.h"
-#include "engine/channel/validation/literal_words.h"
 #include "engine/channel/validation/problem_report.h"
 #include "engine/channel/validation/setting_check.h"
 #include "engine/model/config/column_names.h"
@@ -89,6 +89,7 @@ public:
         m_compiled.sourceSettings = SourceSettings::from(config.source.properties);
         m_compiled.threadSuffix = u"%1 (%2)"_s.arg(config.name, config.id);
         m_compiled.inputs = ChannelInputs(config, services);
+        m_compiled.wording = ChannelWording(config, services);
         m_compiled.java = m_java.choice;
         ScriptPoolOptions poolOptions = services.scriptPool;
         poolOptions.drivers = m_java.drivers;
@@ -444,8 +445,7 @@ private:
         compileProperties(context, *type,
                           connector ? std::nullopt : std::optional(connector.error()),
                           CodeContext::DestinationDispatcher);
-        components.literalWords = reportLiteralWords(config, *type, m_compiled.config, m_services,
-                                                     m_report);
+        components.bareVariables = bareVariablesOf(config, m_compiled.config, m_services);
         if (!connector || !components.filterTransformer || !components.responseTransformer)
             return {};
         components.connector = std::move(*connector);

@@ -14,6 +14,7 @@
 #include "engine/channel/scripts/script_clock.h"
 #include "engine/channel/spi/connector_registry.h"
 #include "engine/channel/wait_graph.h"
+#include "engine/channel/warnings/channel_wording.h"
 #include "engine/channel/warnings/late_warnings.h"
 #include "engine/channel/warnings/message_warnings.h"
 #include "engine/datatype/data_type.h"
@@ -97,6 +98,7 @@ struct CompiledChannel
     QStringList mappedTitles; ///< See ChannelServices.
     QString threadSuffix; ///< "<channel> (<id>)", for thread names.
     ChannelInputs inputs;
+    ChannelWording wording;
 
     JavaChoice java;
     std::unique_ptr<ScriptPool> scripts;

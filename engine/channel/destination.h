@@ -34,7 +34,7 @@ public:
         std::unique_ptr<DestinationConnector> connector;
         QString threadName; ///< Names the thread during a send.
         std::shared_ptr<DestinationQueue> queue; ///< Null if queueing is off.
-        QByteArrayList literalWords; ///< See reportLiteralWords().
+        QByteArrayList bareVariables; ///< See bareVariablesOf().
     };
     Destination(const ConnectorConfig &config, const ConnectorType &type, Components components);
 

@@ -315,8 +315,7 @@ FilterTransformer::Verdict DestinationProcessor::transform()
                                Timings::Stage::Transformer);
     ScriptContext context = newScriptContext();
     const auto verdict = m_destination.filterTransformer().run(
-        m_message, context, m_processing.storage, *m_compiled.timings,
-        [this] { return sourcesAtDestination(m_compiled, m_processing, m_message); });
+        m_message, context, m_processing.storage, *m_compiled.timings);
     fillMetaDataColumns(m_message, m_compiled.config.metaDataColumns, sharedMaps(m_compiled));
     m_isTransformed = true;
     return verdict;
@@ -358,16 +357,14 @@ Result<OutgoingContent> DestinationProcessor::buildContent()
 // Fails if the content is known to be damaged. The first `skipped` warnings do not count.
 Result<void> DestinationProcessor::checkContent(const OutgoingContent &content, qsizetype skipped)
 {
-    const RunRecord &run = runOf(m_message);
-    if (m_destination.connector().discards(*content.properties))
-        return m_compiled.warningPolicy.check(run.sourceDamage, run.contentCheck);
-
+    // A channel that discards its output is often being built, and its author needs the warnings.
     for (const Diagnostic &warning :
          checkOutgoing(m_compiled, m_processing, m_destination, m_message, *content.properties))
         m_message.addWarning(warning);
-    for (const Diagnostic &warning :
-         checkKeptBytes(m_compiled, m_processing, m_destination, m_message, *content.properties))
-        m_message.addWarning(warning);
+
+    const RunRecord &run = runOf(m_message);
+    if (m_destination.connector().discards(*content.properties))
+        return m_compiled.warningPolicy.check(run.sourceDamage, run.contentCheck);
     return m_compiled.warningPolicy.check(run.sourceDamage + m_message.warnings.mid(skipped),
                                           run.contentCheck);
 }

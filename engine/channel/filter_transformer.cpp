@@ -3,6 +3,7 @@
 
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
+#include "engine/channel/warnings/known_damage.h"
 #include "engine/channel/warnings/message_warnings.h"
 #include "engine/channel/warnings/split_segments.h"
 #include "engine/datatype/hl7v2/hl7v2_properties.h"
@@ -10,6 +11,7 @@
 #include "engine/datatype/json/json_numbers.h"
 #include "engine/datatype/part_order.h"
 #include "engine/model/config/hidden_steps.h"
+#include "engine/model/message/run_record.h"
 #include "engine/model/values/live_object.h"
 #include "engine/script/trace/script_trace.h"
 #include "engine/text/xml/original_value.h"
@@ -87,11 +89,18 @@ Hl7v2Properties hl7PropertiesOf(const QString &dataType, const PropertyTree &pro
     return read ? *read : Hl7v2Properties();
 }
 
-void addReadingWarning(ConnectorMessage &message, const DataType &type, const QByteArray &content)
+// Whether a destination can still send what is made of a text.
+enum class ReadText { Message, Response };
+
+void addReadingWarning(ConnectorMessage &message, const DataType &type, const QByteArray &content,
+                       ReadText text = ReadText::Message)
 {
     const std::optional<Diagnostic> warning = type.warningInReading(content);
     if (!warning)
         return;
+
+    if (text == ReadText::Message && warning->is("broken-segment"_code))
+        noteCutValues(message, content);
 
     // A source also reads the text without a script, to split a batch.
     if (message.isSource())
@@ -163,33 +172,38 @@ void warnOfRepeatedKey(ConnectorMessage &message, const FilterTransformerInput &
     }
 }
 
-// Runs the script, and adds the numbers that its calls of JSON.parse() round to `rounded`.
+// Runs the script, and adds what it reads with JSON.parse() to `numbers`.
 auto runCollecting(ScriptPool &scripts, ScriptId script, ScriptContext &context,
-                   const FilterTransformerInput &input, RoundedJsonNumbers &rounded)
+                   const FilterTransformerInput &input, JsonNumbers &numbers)
 {
     auto previous = std::exchange(context.parsedJson,
-                                  std::bind_front(&RoundedJsonNumbers::collect, &rounded));
+                                  std::bind_front(&JsonNumbers::collect, &numbers));
     const auto restore = qScopeGuard([&] { context.parsedJson = std::move(previous); });
     return scripts.runFilterTransformer(script, context, input);
 }
 
-// Warns if a rounded number of the input or of `rounded` is in `encoded` or in the message's maps.
-void warnOfRoundedNumbers(ConnectorMessage &message, const FilterTransformerInput &input,
-                          RoundedJsonNumbers &rounded, const QByteArray &encoded)
+// Gives the numbers that the script has not changed their digits back.
+void restoreNumbers(const FilterTransformerInput &input, JsonNumbers &numbers, QByteArray &output)
 {
     if (input.form == MessageForm::Json)
-        rounded.collect(input.message);
+        numbers.collect(input.message);
     if (input.outboundTemplate && input.outboundForm == MessageForm::Json)
-        rounded.collect(*input.outboundTemplate);
-    if (rounded.isEmpty())
+        numbers.collect(*input.outboundTemplate);
+    output = numbers.restore(output);
+}
+
+// Notes the numbers that are still rounded in `encoded` or in the message's maps.
+void noteRoundedNumbers(ConnectorMessage &message, const JsonNumbers &numbers,
+                        const QByteArray &encoded)
+{
+    if (numbers.roundedTexts().isEmpty())
         return;
-    bool isUsed = rounded.occurIn(encoded);
-    for (const ValueMap *map : {&message.connectorMap, &message.channelMap, &message.responseMap}) {
-        for (const Value &value : *map)
-            isUsed = isUsed || rounded.occurIn(LiveObject::dataOf(value).toText().toUtf8());
-    }
-    if (isUsed)
-        message.addWarning(scriptWarning("rounded-number"_code));
+
+    QByteArrayList results{encoded};
+    for (const ValueMap *map : {&message.connectorMap, &message.channelMap, &message.responseMap})
+        results += textsOfValues(*map);
+    noteDamage(message, diagnostic("rounded-number"_code),
+               numbersIn(results.join(' '), numbers.roundedTexts()));
 }
 
 // `lazy` may be null, and otherwise replaces `output`.
@@ -240,13 +254,19 @@ void warnOfSplitSegment(ConnectorMessage &message, const SplitSegmentCheck *chec
 
 } // namespace
 
+QByteArrayList textsOfValues(const ValueMap &map)
+{
+    QByteArrayList texts;
+    for (const Value &value : map) {
+        if (!value.isNull())
+            texts += LiveObject::dataOf(value).toText().toUtf8();
+    }
+    return texts;
+}
+
 OutputSources outputSourcesOf(const ConnectorMessage &message)
 {
-    OutputSources sources;
-    if (message.raw) // A destination gets what the source has written.
-        (message.isSource() ? sources.received : sources.checked) += message.raw->data;
-    for (const Value &value : message.sourceMap)
-        sources.received += LiveObject::dataOf(value).toText().toUtf8();
+    OutputSources sources{textsOfValues(message.sourceMap), runOf(message).outsideMarks};
     for (const Value &value : message.responseMap) {
         if (const Response *response = value.response())
             sources.received += response->message;
@@ -271,15 +291,19 @@ Result<std::unique_ptr<FilterTransformer>, CompileError> FilterTransformer::crea
     auto inbound = dataTypes.create(transformer.inbound.name, transformer.inbound.properties);
     if (!inbound)
         return CompileError(inbound.error(), origin.name + u", inbound data type"_s);
-    auto outbound = dataTypes.create(transformer.outbound.name, transformer.outbound.properties);
+    const Er7ReadOptions reading =
+        hl7PropertiesOf(transformer.inbound.name, transformer.inbound.properties).reading;
+    PropertyTree outboundProperties = transformer.outbound.properties;
+    if (!reading.convertLineBreaks && !reading.segmentDelimiter.contains('\n')
+        && transformer.outbound.name == u"HL7V2")
+        outboundProperties.set(Hl7v2Properties::lineFeedsAreTextKey, "true");
+    auto outbound = dataTypes.create(transformer.outbound.name, outboundProperties);
     if (!outbound)
         return CompileError(outbound.error(), origin.name + u", outbound data type"_s);
     self->m_inbound = std::move(*inbound);
     self->m_outbound = std::move(*outbound);
     self->m_outputCheck.templateText = transformer.outboundTemplate;
-    self->m_outputCheck.readDelimiter = hl7PropertiesOf(transformer.inbound.name,
-                                                        transformer.inbound.properties)
-                                            .reading.segmentDelimiter;
+    self->m_outputCheck.readDelimiter = reading.segmentDelimiter;
     self->m_outputCheck.writtenDelimiter = hl7PropertiesOf(transformer.outbound.name,
                                                            transformer.outbound.properties)
                                                .writtenDelimiter;
@@ -342,11 +366,9 @@ FilterTransformerInput FilterTransformer::newInput() const
 }
 
 FilterTransformer::Verdict FilterTransformer::run(ConnectorMessage &message, ScriptContext &context,
-                                                  const StorageSettings &storage, Timings &timings,
-                                                  std::function<OutputSources()> sources) const
+                                                  const StorageSettings &storage,
+                                                  Timings &timings) const
 {
-    if (!sources)
-        sources = [&message] { return outputSourcesOf(message); };
     const QByteArray content = message.processedRaw ? message.processedRaw->data
         : message.raw                               ? message.raw->data
                                                     : QByteArray();
@@ -371,16 +393,11 @@ FilterTransformer::Verdict FilterTransformer::run(ConnectorMessage &message, Scr
         // Converting the line breaks of HL7 turns one in a value into the end of its segment.
         if (!wasSplit && m_inbound->name() == u"HL7V2" && message.encoded->data != content)
             addReadingWarning(message, *m_inbound, content);
-        if (message.processedRaw && message.raw)
-            warnOfDamage(message, message.encoded->data, std::move(sources));
         return Verdict::Accepted;
     }
 
     warnOfAmbiguousHeader(message, *m_inbound, content);
     const Verdict verdict = transform(content, message, context, timings);
-    if (verdict == Verdict::Accepted
-        && (!message.raw || message.raw->data != message.encoded->data))
-        warnOfDamage(message, message.encoded->data, std::move(sources));
     if (storage.storeTransformed)
         setTransformed(message, message.transformedContent());
     if (verdict == Verdict::Accepted && message.transformed)
@@ -412,8 +429,8 @@ FilterTransformer::Verdict FilterTransformer::transform(const QByteArray &conten
             setTransformed(message, serializedContent(input.message, *m_inbound));
     }
 
-    RoundedJsonNumbers rounded;
-    auto outcome = runCollecting(*m_scripts, m_script, context, input, rounded);
+    JsonNumbers numbers;
+    auto outcome = runCollecting(*m_scripts, m_script, context, input, numbers);
     if (outcome.failure && outcome.failure->kind == ScriptFailure::Kind::Threw) {
         if (const auto reason = reasonForMalformedXml(*m_inbound, content, input.message)) {
             message.setError(ErrorKind::Processing, serializerError(*m_inbound, *reason));
@@ -432,6 +449,7 @@ FilterTransformer::Verdict FilterTransformer::transform(const QByteArray &conten
         return Verdict::Failed;
     }
     warnOfRepeatedKey(message, input);
+    restoreNumbers(input, numbers, outcome.value->message);
     addTimes(timings, message.metaDataId, Timings::Stage::Transformer, *outcome.value);
     // Store the transformed content even if the message was filtered.
     std::shared_ptr<const LazyXml> lazy;
@@ -457,7 +475,7 @@ FilterTransformer::Verdict FilterTransformer::transform(const QByteArray &conten
     }
     warnOfDescendingPart(message, outcome.value->message, lazy.get(),
                          m_strictOutbound ? *m_strictOutbound : *m_outbound);
-    warnOfRoundedNumbers(message, input, rounded, *encoded);
+    noteRoundedNumbers(message, numbers, *encoded);
     if (!m_outboundTemplate && m_inbound->needsSerialization() && m_outbound->name() == u"HL7V2")
         warnOfDroppedOriginal(message, input.message, outcome.value->message);
     warnOfSplitSegment(message, m_splitCheck.get(), content, *encoded);
@@ -492,13 +510,6 @@ OutputCheck FilterTransformer::outputCheck(std::function<OutputSources()> source
     OutputCheck check = m_outputCheck;
     check.sources = std::move(sources);
     return check;
-}
-
-void FilterTransformer::warnOfDamage(ConnectorMessage &message, const QByteArray &written,
-                                     std::function<OutputSources()> sources) const
-{
-    for (const Diagnostic &warning : outputCheck(std::move(sources)).checkValues(written))
-        message.addWarning(scriptWarning(warning));
 }
 
 void FilterTransformer::noteReading(const ConnectorMessage &message,
@@ -550,7 +561,7 @@ FilterTransformer::Verdict FilterTransformer::runOnResponse(ConnectorMessage &me
         return Verdict::Failed;
     };
     noteReading(message, response.message);
-    addReadingWarning(message, *m_inbound, response.message);
+    addReadingWarning(message, *m_inbound, response.message, ReadText::Response);
     auto serialized = m_inbound->serialize(response.message);
     if (!serialized)
         return fail(serializerError(*m_inbound, serialized.error()));
@@ -563,8 +574,8 @@ FilterTransformer::Verdict FilterTransformer::runOnResponse(ConnectorMessage &me
     QString statusText;
     input.response = &response;
     input.responseStatusText = &statusText;
-    RoundedJsonNumbers rounded;
-    auto outcome = runCollecting(*m_scripts, m_script, context, input, rounded);
+    JsonNumbers numbers;
+    auto outcome = runCollecting(*m_scripts, m_script, context, input, numbers);
     if (outcome.failure) {
         const QString text = outcome.failure->text(u"Response Transformer"_s);
         if (outcome.failure->kind != ScriptFailure::Kind::Stopped)
@@ -573,6 +584,7 @@ FilterTransformer::Verdict FilterTransformer::runOnResponse(ConnectorMessage &me
     }
 
     warnOfRepeatedKey(message, input);
+    restoreNumbers(input, numbers, outcome.value->message);
     addTimes(timings, message.metaDataId, Timings::Stage::ResponseTransformer, *outcome.value);
     message.responseTransformed = serializedContent(outcome.value->message, *m_outbound);
     allowForGrowth(input.message.size(), outcome.value->message.size());
@@ -581,13 +593,15 @@ FilterTransformer::Verdict FilterTransformer::runOnResponse(ConnectorMessage &me
         return fail(serializerError(*m_outbound, encoded.error()));
     warnOfDescendingPart(message, outcome.value->message, nullptr,
                          m_strictOutbound ? *m_strictOutbound : *m_outbound);
-    warnOfRoundedNumbers(message, input, rounded, *encoded);
+    noteRoundedNumbers(message, numbers, *encoded);
     warnOfSplitSegment(message, m_splitCheck.get(), response.message, *encoded);
-    warnOfDamage(message, *encoded, [&] {
+    const OutputCheck check = outputCheck([&] {
         OutputSources sources = outputSourcesOf(message);
-        sources.received += response.message;
+        sources.received << response.message << message.raw.value_or(Content()).data;
         return sources;
     });
+    for (const Diagnostic &warning : check.checkValues(*encoded))
+        message.addWarning(scriptWarning(warning));
     noteWriting(message, outcome.value->message, *encoded);
     response.message = std::move(*encoded);
     if (!statusText.isEmpty()) {

@@ -13,7 +13,10 @@
 
 namespace millrace {
 
-/// Returns the Raw content of `message`, its source map and the responses that it has got.
+/// Returns the text of each value of `map` that is not null.
+QByteArrayList textsOfValues(const ValueMap &map);
+/// Returns the source map of `message`, the responses that it has got, and what its scripts have
+/// read.
 OutputSources outputSourcesOf(const ConnectorMessage &message);
 
 /// Returns whether both data types are HL7 v2, and only the inbound one uses the strict parser.
@@ -47,9 +50,8 @@ public:
     /// sets `transformed` and `encoded`, or `filteredBy` or `processingError` if it is not
     /// accepted. The caller sets the status. Unless `storage` keeps it, `transformed` may be
     /// deferred. The time of each rule and step is added to `timings`, unless the script fails.
-    /// `sources` is for the OutputCheck, and defaults to outputSourcesOf().
     Verdict run(ConnectorMessage &message, ScriptContext &context, const StorageSettings &storage,
-                Timings &timings, std::function<OutputSources()> sources = {}) const;
+                Timings &timings) const;
 
     /// Returns whether there is a script to run.
     bool isActive() const { return m_active; }
@@ -78,8 +80,6 @@ private:
     Verdict transform(const QByteArray &content, ConnectorMessage &message, ScriptContext &context,
                       Timings &timings) const;
     Result<QByteArray> encode(const QByteArray &serialized, ConnectorMessage &message) const;
-    void warnOfDamage(ConnectorMessage &message, const QByteArray &written,
-                      std::function<OutputSources()> sources) const;
     void noteReading(const ConnectorMessage &message, const QByteArray &content) const;
     void noteWriting(const ConnectorMessage &message, const QByteArray &serialized,
                      const QByteArray &written) const;

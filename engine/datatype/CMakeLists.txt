@@ -68,6 +68,7 @@ millrace_add_module(millrace_datatype
         ncpdp/ncpdp_writer.cpp
         outline_builder.cpp
         output_check.cpp
+        output_syntax.cpp
         part_order.cpp
         raw/raw_data_type.cpp
         text_encoding.cpp

@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/datatype/output_check.h"
 
-#include "engine/base/budget.h"
+#include "engine/base/literals.h"
 #include "engine/datatype/hl7v2/er7_check.h"
-#include "engine/text/json_tree.h"
-#include "engine/text/xml/xml_reader.h"
+#include "engine/datatype/output_syntax.h"
 
 #include <QRegularExpression>
-#include <QXmlStreamReader>
 
 #include <algorithm>
 #include <cstring>
@@ -17,6 +15,11 @@ namespace millrace {
 namespace {
 
 constexpr qsizetype maxParsedBytes = 1 << 20;
+
+// Besides the placeholder words, suspectMarksIn() returns these. Stored messages have them.
+constexpr char markupMark[] = "markup";
+constexpr char brokenLineMark[] = "broken-line";
+constexpr char escapeMark[] = "escape";
 
 // Every message passes here, so each check first looks for a few bytes, and only then uses a
 // pattern. For short texts, memmem() is several times faster than indexOf().
@@ -47,14 +50,6 @@ bool matchesAround(QByteArrayView text, QByteArrayView wanted, const QRegularExp
     return false;
 }
 
-bool beginsLikeJson(const QByteArray &text)
-{
-    static const QRegularExpression start(uR"(^\s*(\[\s*\{?|\{)\s*")"_s);
-    const QByteArrayView trimmed = QByteArrayView(text).trimmed();
-    return (trimmed.startsWith('{') || trimmed.startsWith('['))
-        && QString::fromLatin1(text.left(200)).contains(start);
-}
-
 bool hasNullField(QByteArrayView text)
 {
     static const QRegularExpression field(uR"([|^]null([|^~\r\n]|$))"_s);
@@ -65,22 +60,59 @@ bool hasNotANumber(QByteArrayView text)
 {
     // Base64, random IDs and binary data can spell NaN. A date may be "NaNNaNNaN" or "NaNaNaN".
     static const QRegularExpression notANumber(
-        uR"([A-Za-z\d+/]{40,}[A-Za-z\d+/\r\n]*(*SKIP)(*FAIL)|(?<![A-Za-z\d+])\d*NaN(N?aN|\d)*+(?![A-Za-z+=]))"_s);
+        uR"((?:[A-Za-z\d+/]{40,}[A-Za-z\d+/\r\n]*|(?=(?:[\w+/-]*?[b-z][A-Z]){2})[\w+/-]{16,}))"
+        uR"((*SKIP)(*FAIL)|(?<![A-Za-z\d+])\d*NaN(N?aN|\d)*+(?![A-Za-z+=]))"_s);
 
     return matchesAround(text, "NaN", notANumber);
 }
 
-// Returns the words in `text` that JavaScript makes of a value that is missing or is no text.
+// The text of a script's error, which a channel may report on purpose, does not count.
+bool hasUndefined(QByteArrayView text)
+{
+    constexpr QByteArrayView word = "undefined";
+    constexpr qsizetype reach = 160;
+    static const QRegularExpression errorStart(
+        uR"(([Cc]annot (read|call|set|delete|convert)\b[^\r\n]*\b(of|from|convert) |it is \S{0,6})$)"_s);
+    for (qsizetype at = findBytes(text, word); at >= 0; at = findBytes(text, word, at + 1)) {
+        const QByteArrayView before = text.first(at).last(std::min(at, reach));
+        const bool isInError = QString::fromLatin1(before).contains(errorStart)
+            || before.endsWith("annot convert ") || text.sliced(at).startsWith("undefined is not ");
+        if (!isInError)
+            return true;
+    }
+    return false;
+}
+
+// Java prints an array of bytes as [B@1b6d3586.
+bool hasNameOfBytes(QByteArrayView text)
+{
+    static const QRegularExpression name(uR"(\[B@[\da-f]{5,8})"_s);
+    return matchesAround(text, "[B@", name);
+}
+
+// HL7 counts in any form: as XML, as a single segment, or wrapped in other content.
+bool containsHl7(const QByteArray &text)
+{
+    static const QRegularExpression sign(
+        uR"(MSH\W\^|(^|[\s">])[A-Z][A-Z\d]{2}\||[<";][A-Z][A-Z\d]{2}\.\d)"_s);
+    return text.startsWith("MSH") || QString::fromLatin1(text.left(1 << 16)).contains(sign);
+}
+
+// Returns the words in `text` that a script makes of a value that is missing or is no text.
 QByteArrayList placeholderWords(const QByteArray &text)
 {
     QByteArrayList words;
-    for (const char *word : {"undefined", "Invalid Date", "[object Object]"}) {
+    if (hasUndefined(text))
+        words += "undefined";
+    for (const char *word : {"Invalid Date", "[object Object]"}) {
         if (hasBytes(text, word))
             words += word;
     }
+    if (hasNameOfBytes(text))
+        words += "[B@";
     if (hasNotANumber(text))
         words += "NaN";
-    if (hasNullField(text))
+    if (hasNullField(text) && containsHl7(text)) // Other formats may define that word.
         words += "null";
     return words.isEmpty() || text.isValidUtf8() ? words : QByteArrayList();
 }
@@ -97,6 +129,46 @@ bool suppliesWord(const QByteArray &source, const QByteArray &word)
     if (beginsLikeJson(source))
         return hasBytes(source, "\"null\"") || hasNullField(source);
     return matchesAround(source.toLower(), word, wholeNull);
+}
+
+// In a sentence, such as "%1 is undefined" for the log, the word comes with its neighbor.
+bool literalSuppliesWord(const QByteArray &literal, const QByteArray &word,
+                         const QByteArray &output)
+{
+    if (!suppliesWord(literal, word))
+        return false;
+
+    constexpr auto ignoresCase = QRegularExpression::CaseInsensitiveOption;
+    const QString name = QRegularExpression::escape(QString::fromLatin1(word));
+    const QRegularExpression inSentence(u"(?:([a-z]+) )?%1(?: ([a-z]+))?"_s.arg(name), ignoresCase);
+    const QString text = QString::fromLatin1(output);
+    for (const QRegularExpressionMatch &match :
+         inSentence.globalMatch(QString::fromLatin1(literal))) {
+        const QString gap = u"(\\W|_|%20)*"_s;
+        const QString phrase = match.hasCaptured(1) ? QString(match.captured(1) + gap + name)
+                                                    : QString(name + gap + match.captured(2));
+        if (text.contains(QRegularExpression(phrase, ignoresCase)))
+            return true;
+    }
+    return false;
+}
+
+// Returns a name such as "PID-8" for the first place of `word` in HL7, or else nothing.
+QString hl7FieldWith(const QByteArray &text, const QByteArray &word)
+{
+    static const QRegularExpression start(uR"(^\x0b?([A-Z][A-Z\d]{2})(\W))"_s);
+    const qsizetype offset = findBytes(text, word);
+    if (hl7LineAt(text, offset, "\r") == 0)
+        return {};
+
+    const qsizetype begin = std::max(text.lastIndexOf('\r', offset), text.lastIndexOf('\n', offset))
+        + 1;
+    const QString line = QString::fromLatin1(text.sliced(begin, offset - begin));
+    const QRegularExpressionMatch match = start.match(line);
+    if (!match.hasMatch())
+        return {};
+    const qsizetype number = line.count(match.captured(2)) + (match.captured(1) == u"MSH" ? 1 : 0);
+    return u"%1-%2"_s.arg(match.captured(1)).arg(number);
 }
 
 // How the tags of XML look inside other content.
@@ -190,14 +262,6 @@ bool hasHl7Escape(QByteArrayView text)
     return text.contains('\\') && std::ranges::any_of(escapes, std::bind_front(hasBytes, text));
 }
 
-// HL7 counts in any form: as XML, as a single segment, or wrapped in other content.
-bool containsHl7(const QByteArray &text)
-{
-    static const QRegularExpression sign(
-        uR"(MSH\W\^|(^|[\s">])[A-Z][A-Z\d]{2}\||[<";][A-Z][A-Z\d]{2}\.\d)"_s);
-    return text.startsWith("MSH") || QString::fromLatin1(text.left(1 << 16)).contains(sign);
-}
-
 std::optional<Diagnostic> findMisplacedEscape(const QByteArray &text)
 {
     static const QRegularExpression twice(uR"(\\E\\([FSTR]|\.br)\\E\\)"_s);
@@ -233,153 +297,218 @@ QByteArray withoutTrailer(const QByteArray &content, const QByteArray &templateT
     return isOwnLine ? content.chopped(trailer.size()) : content;
 }
 
-// Recognizes JSON many times faster than parseJson(), because it builds no tree. It gives up on
-// what exceeds the limits of a match, so only a positive answer is certain.
-bool isCertainlyJson(const QByteArray &text)
+// Returns the line of `text` that has this number, from 1.
+QByteArray numberedLine(QByteArray text, qsizetype number)
 {
-    static const QRegularExpression grammar(uR"re(
-        (?(DEFINE) (?<string> " (?: [^"\\\x00-\x1f]++ | \\["\\/bfnrt] | \\u[[:xdigit:]]{4} )*+ " ))
-        \A (?<value> \s*+ (?>
-            (?&string)
-          | \{ \s*+ (?: (?&string) \s*+ : (?&value) (?: , \s*+ (?=") | (?=\}) ) )*+ \}
-          | \[ \s*+ (?: (?&value) (?: , (?&value) )*+ )?+ \]
-          | -? (?: 0 | [1-9]\d*+ ) (?: \.\d++ )? (?: [eE][-+]?\d++ )?
-          | true | false | null
-        ) \s*+ ) \z)re"_s,
-                                            QRegularExpression::ExtendedPatternSyntaxOption);
-    return grammar.match(QString::fromLatin1(text)).hasMatch();
+    return text.trimmed().replace("\r\n", "\r").replace('\n', '\r').split('\r').value(number - 1);
 }
 
-bool isMalformedJson(const QByteArray &text)
+// Returns a template with a letter in place of each reference, and without its directives.
+QByteArray skeletonOfTemplate(const QByteArray &templateText)
 {
-    if (!beginsLikeJson(text) || isCertainlyJson(text) || parseJson(text))
-        return false;
-
-    // A file to which messages are appended may have a separator after each, or one on each line.
-    const auto isValueAndSeparator = [](const QByteArray &part) {
-        const qsizetype end = std::max(part.lastIndexOf('}'), part.lastIndexOf(']')) + 1;
-        return part.indexOf('"', end) < 0 && parseJson(part.first(end)).ok();
-    };
-    return !isValueAndSeparator(text)
-        && !std::ranges::all_of(text.trimmed().split('\n'), isValueAndSeparator);
+    static const QRegularExpression directive(
+        uR"(#\{?(if|elseif|foreach|set)\}?\s*(\((?:[^()]++|(?2))*\))|#\{?(else|end)\b\}?|##.*)"_s);
+    static const QRegularExpression reference(uR"(\$!?(\{[^}]*\}|[A-Za-z_][\w.-]*))"_s);
+    return QString::fromUtf8(templateText).remove(directive).replace(reference, u"x"_s).toUtf8();
 }
 
-bool isMalformedXml(const QByteArray &text)
+// Decides whether a defect of an output has come from outside or is there on purpose. It asks for
+// each kind of text at most once, and for the most likely first.
+class DefectOrigins
 {
-    const QByteArrayView trimmed = QByteArrayView(text).trimmed();
-    if (!trimmed.startsWith('<') || !trimmed.endsWith('>'))
-        return false;
-    if (hasBytes(trimmed, "<!DOCTYPE")) // A sender's entities must never be expanded.
-        return false;
+public:
+    explicit DefectOrigins(const OutputCheck &check) : m_check(check) {}
 
-    XmlReader quickReader(trimmed);
-    for (auto token = quickReader.next(); token != XmlReader::Token::Bad;
-         token = quickReader.next()) {
-        if (token == XmlReader::Token::EndOfDocument)
-            return false;
+    template<typename Condition>
+    bool wasReceived(Condition hasDefect)
+    {
+        return std::ranges::any_of(sources().received, hasDefect);
     }
 
-    static const QRegularExpression start(uR"(^<(\?xml|[\w:.-]+)[\s>])"_s);
-    static const QRegularExpression end(uR"((</[^<>]+|/)>$)"_s);
-    static const QRegularExpression html(
-        uR"(<html\b|<br>|&nbsp;|^<(body|head|style|div|span|table|tr|p|pre|b|i|strong|font|ul|h\d)[\s>])"_s,
-        QRegularExpression::CaseInsensitiveOption);
-    const QString xml = QString::fromUtf8(trimmed);
-    if (!xml.contains(start) || !xml.right(200).contains(end) || xml.contains(html))
-        return false;
+    template<typename Condition>
+    bool isFromOutside(const QByteArray &mark, Condition hasDefect)
+    {
+        if (sources().marks.contains(mark) || wasReceived(hasDefect))
+            return true;
+        if (!m_shared)
+            m_shared = m_check.sharedValues();
+        return std::ranges::any_of(*m_shared, hasDefect);
+    }
 
-    // Our own reader refuses a list of elements that is appended to a file.
-    QXmlStreamReader reader(xml.startsWith(u"<?") ? xml
-                                                  : QString(u"<list>"_s + xml + u"</list>"_s));
-    reader.setNamespaceProcessing(false);
-    while (!reader.atEnd())
-        reader.readNext();
-    return reader.hasError();
+    template<typename Condition>
+    bool isInTemplates(Condition hasDefect)
+    {
+        return hasDefect(m_check.templateText)
+            || std::ranges::any_of(wording().templates, hasDefect);
+    }
+
+    const OwnWording &wording()
+    {
+        if (!m_wording)
+            m_wording = m_check.wording();
+        return *m_wording;
+    }
+
+private:
+    const OutputSources &sources()
+    {
+        if (!m_sources)
+            m_sources = m_check.sources();
+        return *m_sources;
+    }
+
+    const OutputCheck &m_check;
+    std::optional<OutputSources> m_sources;
+    std::optional<OwnWording> m_wording;
+    std::optional<QByteArrayList> m_shared;
+};
+
+bool isStrayMarkup(const Diagnostic &found, const OutputCheck &check, DefectOrigins &origins)
+{
+    const auto hasFieldXml = [&check](const QByteArray &text) {
+        return findFieldXml(text, check.readDelimiter).has_value();
+    };
+    if (origins.isFromOutside(markupMark, hasFieldXml) || origins.isInTemplates(hasFieldXml))
+        return false;
+    if (!found.is("field-as-xml"_code))
+        return true;
+
+    // A receiver that does not get HL7 may want a whole field as XML.
+    const QByteArray tag = '<' + found.arguments.first().toLatin1().replace('-', '.');
+    const auto hasTag = [&tag](const QByteArray &text) { return text.contains(tag); };
+    return !origins.wording().copiesMarkup
+        && std::ranges::none_of(origins.wording().literals, hasTag);
+}
+
+std::optional<Diagnostic> findBrokenLine(const QByteArray &output, const OutputCheck &check,
+                                         DefectOrigins &origins)
+{
+    if (firstBrokenLine(output, check.writtenDelimiter) == 0
+        || hasLineOfOtherText(check.templateText))
+        return std::nullopt;
+
+    // Reading may end a segment at a line break as well as at the delimiter.
+    const auto hasBrokenLine = [&check](const QByteArray &text) {
+        return firstBrokenLine(text, check.readDelimiter) > 0
+            || firstBrokenLine(text, check.writtenDelimiter) > 0 || firstBrokenLine(text) > 0;
+    };
+    const qsizetype number = firstBrokenLine(withoutTrailer(output, check.templateText),
+                                             check.writtenDelimiter);
+    if (number == 0 || origins.isFromOutside(brokenLineMark, hasBrokenLine)
+        || std::ranges::any_of(origins.wording().templates, hasBrokenLine))
+        return std::nullopt;
+
+    // A script may create a segment with an unusual name, or write a last line of its own.
+    const QByteArray line = numberedLine(output, number);
+    const bool mayBeTrailer = !check.isFromHl7Writer && numberedLine(output, number + 1).isEmpty();
+    const auto beginsLine = [&](const QByteArray &literal) {
+        const QByteArray own = literal.trimmed();
+        const QByteArray name = line.split('|').first();
+        const bool namesSegment = line.contains('|') && !name.contains(' ')
+            && (own == name || own.startsWith(QByteArray(name + '|'))
+                || own.contains(QByteArray('<' + name)));
+        return namesSegment || (mayBeTrailer && own.size() > 1 && line.startsWith(own));
+    };
+    if (std::ranges::any_of(origins.wording().literals, beginsLine))
+        return std::nullopt;
+    return diagnostic("broken-segment"_code, {QString::number(number)});
+}
+
+bool isPlaceholder(const QByteArray &word, const QByteArray &output, DefectOrigins &origins)
+{
+    const auto hasWord = [&word](const QByteArray &text) { return suppliesWord(text, word); };
+    const auto givesWord = [&](const QByteArray &literal) {
+        return literalSuppliesWord(literal, word, output);
+    };
+    return !origins.isFromOutside(word, hasWord) && !origins.isInTemplates(hasWord)
+        && std::ranges::none_of(origins.wording().literals, givesWord);
+}
+
+Diagnostic placeholderWarning(const QByteArray &word, const QByteArray &output,
+                              const QString &label)
+{
+    const QString text = QString::fromLatin1(word);
+    if (const QString field = hl7FieldWith(output, word); !field.isEmpty())
+        return diagnostic("undefined-in-output/field"_code, {text, field});
+    if (!label.isEmpty())
+        return diagnostic("undefined-in-output/setting"_code, {text, label});
+    return diagnostic("undefined-in-output"_code, {text});
 }
 
 } // namespace
 
+QByteArrayList suspectMarksIn(const QByteArray &text)
+{
+    QByteArrayList marks;
+    const QByteArray lowerCase = text.toLower();
+    for (const QByteArray word :
+         {"undefined", "Invalid Date", "[object Object]", "[B@", "NaN", "null"}) {
+        if (hasBytes(lowerCase, word.toLower()) && suppliesWord(text, word))
+            marks += word;
+    }
+    if (findFieldXml(text, "\r"))
+        marks += markupMark;
+    if (firstBrokenLine(text) > 0)
+        marks += brokenLineMark;
+    if (findMisplacedEscape(text))
+        marks += escapeMark;
+    return marks;
+}
+
 Diagnostics OutputCheck::checkValues(const QByteArray &output) const
 {
-    std::optional<QByteArrayList> texts;
-    const auto anySource = [&](const auto &condition) {
-        if (!texts) {
-            const OutputSources all = sources();
-            texts = all.received + all.checked;
-        }
-        return std::ranges::any_of(*texts, condition);
-    };
-    const auto isNew = [&](const auto &hasDefect) {
-        return !hasDefect(templateText) && !anySource(hasDefect);
-    };
-    const auto hasFieldXml = [this](const QByteArray &text) {
-        return findFieldXml(text, readDelimiter).has_value();
-    };
-    // Reading may end a segment at a line break as well as at the delimiter.
-    const auto hasBrokenLine = [this](const QByteArray &text) {
-        return firstBrokenLine(text, readDelimiter) > 0
-            || firstBrokenLine(text, writtenDelimiter) > 0 || firstBrokenLine(text) > 0;
-    };
+    DefectOrigins origins(*this);
 
     // XML has line breaks of its own, so it is the only finding then.
     Diagnostics found;
     if (const std::optional<Diagnostic> xml = findFieldXml(output, writtenDelimiter)) {
-        if (isNew(hasFieldXml))
+        if (isStrayMarkup(*xml, *this, origins))
             found += *xml;
-    } else if (firstBrokenLine(output, writtenDelimiter) > 0 && !hasLineOfOtherText(templateText)) {
-        const qsizetype line = firstBrokenLine(withoutTrailer(output, templateText),
-                                               writtenDelimiter);
-        if (line > 0 && !anySource(hasBrokenLine))
-            found += diagnostic("broken-segment"_code, {QString::number(line)});
+    } else if (const std::optional<Diagnostic> line = findBrokenLine(output, *this, origins)) {
+        found += *line;
     }
 
     for (const QByteArray &word : placeholderWords(output)) {
-        if (isNew([&word](const QByteArray &text) { return suppliesWord(text, word); }))
-            found += diagnostic("undefined-in-output"_code, {QString::fromLatin1(word)});
+        if (isPlaceholder(word, output, origins))
+            found += placeholderWarning(word, output, label);
     }
 
     const auto hasMisplacedEscape = [](const QByteArray &text) {
         return findMisplacedEscape(text).has_value();
     };
     const std::optional<Diagnostic> escape = findMisplacedEscape(output);
-    if (escape && isNew(hasMisplacedEscape) && anySource(hasHl7Escape))
+    if (escape && origins.wasReceived(hasHl7Escape) && !origins.isInTemplates(hasMisplacedEscape)
+        && !origins.isFromOutside(escapeMark, hasMisplacedEscape))
         found += *escape;
     return found;
 }
 
 Diagnostics OutputCheck::checkSyntax(const QByteArray &content) const
 {
-    const auto isNew = [&](bool (*isMalformed)(const QByteArray &)) {
-        const auto hasDefect = [isMalformed](const QByteArray &text) {
-            const Budget::Suspension suspension; // A mere check must not make a message fail.
-            return text.size() <= maxParsedBytes && isMalformed(text);
-        };
-        return hasDefect(content) && std::ranges::none_of(sources().received, hasDefect);
-    };
+    if (content.size() > maxParsedBytes)
+        return {};
 
-    if (isNew(isMalformedJson))
-        return {diagnostic("malformed-json"_code)};
-    if (isNew(isMalformedXml))
-        return {diagnostic("malformed-xml"_code)};
-    return {};
+    DefectOrigins origins(*this);
+    if (isMalformedJson(content))
+        return origins.wasReceived(isMalformedJson)
+            ? Diagnostics()
+            : Diagnostics{diagnostic("malformed-json"_code)};
+    if (!isMalformedXml(content))
+        return {};
+
+    // A template that is not XML by itself is meant for a receiver that expects something else.
+    const QByteArray skeleton = skeletonOfTemplate(templateText);
+    const bool hasOwnMarkup = skeleton.trimmed().startsWith('<');
+    if (looksLikeHtml(hasOwnMarkup ? skeleton : content) || isMalformedXml(skeleton)
+        || origins.wasReceived(isMalformedXml))
+        return {};
+    return {diagnostic("malformed-xml"_code)};
 }
 
 Diagnostics OutputCheck::checkMarkup(const QByteArray &content)
 {
-    // A sender's entities must never be expanded.
-    if (content.size() > maxParsedBytes || hasBytes(content, "<!ENTITY"))
-        return {};
-
-    // The Document Writer supplies the elements that a fragment lacks.
-    const bool isWhole = hasBytes(content, "<html") || hasBytes(content, "<?xml");
-    const Budget::Suspension suspension;
-    const QByteArray document = isWhole ? content : "<body>" + content + "</body>";
-    XmlReader reader(document);
-    for (auto token = reader.next(); token != XmlReader::Token::EndOfDocument;
-         token = reader.next()) {
-        if (token == XmlReader::Token::Bad)
-            return {diagnostic("malformed-xml"_code)};
-    }
+    if (content.size() <= maxParsedBytes && isMalformedMarkup(content))
+        return {diagnostic("malformed-xml"_code)};
     return {};
 }
 

@@ -11,22 +11,38 @@
 
 namespace millrace {
 
-/// The texts from which an output was made. A defect that one of them has is not reported.
+/// What has come from outside for one message. A defect that it has is not the channel's.
 struct OutputSources
 {
-    QByteArrayList received = {}; ///< What has come from outside, such as Raw and responses.
-    QByteArrayList checked = {}; ///< The results of earlier stages, which have their own warnings.
+    QByteArrayList received = {}; ///< Such as Raw and responses.
+    QByteArrayList marks = {}; ///< The suspectMarksIn() what scripts have read.
 };
 
+/// The text that the author of a channel has written for its output.
+struct OwnWording
+{
+    QByteArrayList literals = {}; ///< Of its scripts, except for those that are only searched for.
+    QByteArrayList templates = {}; ///< The outbound templates.
+    bool copiesMarkup = false; ///< Whether a script or stylesheet asks for the XML of elements.
+};
+
+/// Names what OutputCheck::checkValues() would take for damage in `text`. Reentrant.
+QByteArrayList suspectMarksIn(const QByteArray &text);
+
 /// Checks the outputs of one transformer or setting. The warnings quote nothing of the message.
+/// The functions that supply texts are called only if the output has a defect, so they may be slow.
 /// Reentrant.
 struct OutputCheck
 {
-    /// Is called only if the output has a defect, so it may be slow.
     std::function<OutputSources()> sources;
+    std::function<OwnWording()> wording = [] { return OwnWording(); };
+    /// Returns the values of the configuration map and the global maps.
+    std::function<QByteArrayList()> sharedValues = [] { return QByteArrayList(); };
     QByteArray templateText = {}; ///< What the user has written here is there on purpose.
+    QString label = {}; ///< Of the setting, if it is one.
     QByteArray readDelimiter = "\r"; ///< Of the HL7 segments in the sources.
     QByteArray writtenDelimiter = "\r";
+    bool isFromHl7Writer = false; ///< Whether the data type has written the lines, and no script.
 
     /// Looks for values that went wrong: words such as `undefined`, the XML of a field, HL7 escape
     /// sequences in the wrong place, and line breaks within a segment.

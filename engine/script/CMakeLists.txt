@@ -115,6 +115,7 @@ millrace_add_module(millrace_script SEPARATE_FOLDERS analysis e4x host java mist
         realm/message_object.cpp
         realm/method_call.cpp
         realm/object_exchange.cpp
+        realm/outside_text.cpp
         realm/realm_lock.cpp
         realm/realm_visit.cpp
         realm/response_object.cpp

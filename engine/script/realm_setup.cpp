@@ -8,6 +8,7 @@
 #include "engine/script/js/js.h"
 #include "engine/script/realm/host.h"
 #include "engine/script/realm/jvm_bridge.h"
+#include "engine/script/realm/outside_text.h"
 #include "engine/script/realm/run_control.h"
 #include "engine/script/realm/runtime_code.h"
 #include "engine/script/realm/script_realm.h"
@@ -27,6 +28,10 @@ bool installApi(Host &host)
     addNativeFunctions(context, native);
     addJavaFunctions(context, native);
     JvmBridge::addFunctions(context, native);
+    // Files, responses and attachments arrive as bytes, which the first two turn into text.
+    reportResultsAsOutsideText(context, native,
+                               {"textOfBytes", "decodeChunk", "httpRequest", "listFolder", "route",
+                                "lookupValue", "lookupMatches", "environment"});
     return host.runRuntime(native);
 }
 

@@ -195,6 +195,9 @@ struct ScriptContext
     QString *abandonment = nullptr;
     /// Receives each text that the script has read with `JSON.parse()`. May be null.
     std::function<void(const QByteArray &)> parsedJson = {};
+    /// Receives text that the script has read from outside its message, such as the cells of a
+    /// query or decoded bytes. May be null.
+    std::function<void(const QByteArray &)> readOutsideText = {};
     /// Returns a function like `warn` that any thread may call after the run. May be null.
     std::function<std::function<void(const Diagnostic &)>()> warnLater = {};
     /// Returns the time, in a millisecond that no other message of the channel gets. It can block

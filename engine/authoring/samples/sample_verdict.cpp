@@ -175,8 +175,8 @@ Diagnostics outputProblemsIn(const PreviewResult &result, const ConnectorConfig 
         OutputSources sources;
         for (const ConnectorMessage &part :
              result.outputs.front().messages.front().connectorMessages)
-            sources.checked << part.raw.value_or(Content()).data
-                            << part.encoded.value_or(Content()).data;
+            sources.received << part.raw.value_or(Content()).data
+                             << part.encoded.value_or(Content()).data;
         return sources;
     }};
 

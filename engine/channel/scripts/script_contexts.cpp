@@ -10,6 +10,7 @@
 #include "engine/channel/faults/error_events.h"
 #include "engine/channel/scripts/routing_failures.h"
 #include "engine/channel/spi/template_text.h"
+#include "engine/channel/warnings/known_damage.h"
 #include "engine/channel/warnings/message_warnings.h"
 #include "engine/datatype/json/json_numbers.h"
 #include "engine/model/diagnostics/diagnostic_table.h"
@@ -158,8 +159,9 @@ Result<QByteArray> replaceValuesAndWarn(ConnectorMessage *current, const UniqueT
     missing.removeIf(hasAttachmentTokens);
     if (current && !missing.isEmpty()) {
         const QString first = QString::fromUtf8(missing.first());
-        current->addWarning(scriptWarning("unset-variable/replacer"_code,
-                                          {first.contains(plainName) ? first : u"A variable"_s}));
+        const Diagnostic warning = diagnostic(
+            "unset-variable/replacer"_code, {first.contains(plainName) ? first : u"A variable"_s});
+        noteDamage(*current, warning, missing);
     }
     return std::move(replaced.text);
 }
@@ -167,10 +169,9 @@ Result<QByteArray> replaceValuesAndWarn(ConnectorMessage *current, const UniqueT
 // Only a transformer has a result that shows whether the number was used.
 void warnOfRoundedJson(ConnectorMessage &message, const QByteArray &json)
 {
-    RoundedJsonNumbers rounded;
-    rounded.collect(json);
-    if (!rounded.isEmpty())
-        message.addWarning(scriptWarning("rounded-number"_code));
+    JsonNumbers numbers;
+    numbers.collect(json);
+    noteDamage(message, diagnostic("rounded-number"_code), numbers.roundedTexts());
 }
 
 bool syncForScript(const CompiledChannel &compiled, PendingCommits &pending)
@@ -267,6 +268,7 @@ ScriptContext scriptContext(const CompiledChannel &compiled, ConnectorMessage &m
     };
     allowLateWarnings(context, compiled, processing, message.metaDataId);
     context.parsedJson = std::bind_front(warnOfRoundedJson, std::ref(message));
+    context.readOutsideText = std::bind_front(noteOutsideText, std::ref(message));
     context.noteSimulatedSend = [&message] {
         if (message.doubt == UnconfirmedReason::None)
             message.doubt = UnconfirmedReason::SimulatedReceiver;

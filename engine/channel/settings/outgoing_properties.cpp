@@ -6,6 +6,7 @@
 #include "engine/channel/attachment/token_text.h"
 #include "engine/channel/settings/setting_variables.h"
 #include "engine/channel/settings/username_token.h"
+#include "engine/channel/settings/value_escaping.h"
 #include "engine/channel/spi/oauth_setting.h"
 #include "engine/channel_xml/xml_tree.h"
 #include "engine/model/config/channel_config.h"
@@ -53,32 +54,16 @@ bool isPathTarget(TemplateTarget target)
     return target == TemplateTarget::Folder || target == TemplateTarget::FileName;
 }
 
-// Returns a warning if message data has given a file a name that its `pattern` hardly intends, as
-// when "${accession}.xml" becomes ".xml" or "26/0042.xml".
-std::optional<Diagnostic> fileNameWarning(const QByteArray &pattern, const RenderedText &name)
+// Returns whether an empty value has left only the extension, as when "${accession}.xml" becomes
+// ".xml".
+bool hasLostItsStem(const RenderedText &name)
 {
-    const auto isEmpty = [&name](const RenderedText::Span &span) {
-        return QByteArrayView(name.text)
-            .sliced(span.begin, span.end - span.begin)
-            .trimmed()
-            .isEmpty();
-    };
     const bool hasNoStem =
         name.text.sliced(name.text.lastIndexOf('/') + 1).trimmed().startsWith('.');
-    if (hasNoStem && !name.data.empty() && isEmpty(name.data.back()))
-        return diagnostic("odd-file-name/empty"_code);
-
-    // A value that is followed by a slash, or is the whole name, is meant to be a path. So is a
-    // date with a format such as 'yyyy/MM'.
-    const qsizetype slash = name.text.lastIndexOf('/');
-    const auto endsFolder = [&](const RenderedText::Span &span) {
-        return span.begin <= slash && slash + 1 < span.end && span.end < name.text.size();
-    };
-    static const QRegularExpression slashInArgument(uR"(\([^)]*/)"_s);
-    if (std::ranges::any_of(name.data, endsFolder)
-        && !QString::fromUtf8(pattern).contains(slashInArgument))
-        return diagnostic("odd-file-name/folder"_code);
-    return {};
+    if (!hasNoStem || name.data.empty())
+        return false;
+    const RenderedText::Span last = name.data.back();
+    return QByteArrayView(name.text).sliced(last.begin, last.end - last.begin).trimmed().isEmpty();
 }
 
 bool isServerTarget(TemplateTarget target)
@@ -183,12 +168,10 @@ Error refusedSetting(const PropertySpec &spec, const QString &problem)
         u"The message was not sent because of the setting \"%1\": %2."_s.arg(spec.label, problem)};
 }
 
-// In an address, text such as FHIR's $everything is not meant as a variable.
-Diagnostics unresolvedWarnings(const PropertySpec &spec, const RenderedText &rendered)
+Diagnostics unresolvedWarnings(const PropertySpec &spec, const QByteArrayList &references)
 {
     Diagnostics warnings;
-    for (const QByteArray &reference :
-         isContentTarget(targetOf(spec)) ? rendered.unresolved : rendered.missingValues()) {
+    for (const QByteArray &reference : references) {
         if (!hasAttachmentTokens(reference))
             warnings += diagnostic("unset-variable"_code,
                                    {QString::fromUtf8(reference), spec.label});
@@ -236,7 +219,7 @@ Result<void> bindSql(PropertyTree &properties, const PropertySpec &spec, const S
         }
         parameters.push_back({"string", {}, value->text, {}});
         markTemplateTokens(parameters.back(), *value);
-        warnings += unresolvedWarnings(spec, *value);
+        warnings += unresolvedWarnings(spec, value->unresolved);
     }
     return {};
 }
@@ -283,14 +266,6 @@ bool isReplacedByToken(const PropertyTree &configured, const PropertyTree &setti
         return !configured.flag("useProxyServer", false);
     return setting.name == "headers" && !path.empty()
         && setting.children[path.front()].trimmed("string").toLower() == "authorization"_L1;
-}
-
-// The default destination is a Channel Writer without a channel, which ignores its template.
-bool routesNowhere(const ConnectorTypeInfo &type, const PropertyTree &configured)
-{
-    const auto channel = std::ranges::find(type.properties, TemplateTarget::Channel, targetOf);
-    return channel != type.properties.end()
-        && configured.trimmed(channel->key, u"none"_s) == "none"_L1;
 }
 
 QByteArray urlOrigin(const QByteArray &url)
@@ -409,12 +384,14 @@ private:
 };
 
 OutgoingProperties::OutgoingProperties(PropertyTree configured, ConnectorTypeInfo type,
-                                       QByteArrayList literalWords)
+                                       QByteArrayList bareVariables)
     : m_configured(std::move(configured)), m_type(std::move(type)),
-      m_literalWords(std::move(literalWords)), m_spareTrees(std::make_shared<SpareTrees>())
+      m_bareVariables(std::move(bareVariables)), m_spareTrees(std::make_shared<SpareTrees>())
 {
     for (const PropertySpec &spec : effectiveSpecs(m_type.properties, m_configured)) {
         const PropertyTree *element = m_configured.find(spec.key);
+        if (spec.key == m_type.payloadKey)
+            m_hasScriptPayload = spec.kind == PropertyKind::Script;
         if (element && spec.target == TemplateTarget::Sql) {
             addSql(spec, element->text);
             continue;
@@ -476,8 +453,14 @@ void OutgoingProperties::addSql(const PropertySpec &spec, const QByteArray &text
 
 bool OutgoingProperties::hasXmlPayload() const
 {
-    const auto spec = std::ranges::find(m_type.properties, m_type.payloadKey, &PropertySpec::key);
-    return spec != m_type.properties.end() && spec->syntax == PropertySyntax::Xml;
+    const PropertySpec *spec = specOf(m_type.payloadKey);
+    return spec && spec->syntax == PropertySyntax::Xml;
+}
+
+const PropertySpec *OutgoingProperties::specOf(const QByteArray &key) const
+{
+    const auto spec = std::ranges::find(m_type.properties, key, &PropertySpec::key);
+    return spec == m_type.properties.end() ? nullptr : &*spec;
 }
 
 // Channel files also carry the passwords of plugins and protocols that are not in use.
@@ -519,6 +502,22 @@ Result<void> OutgoingProperties::checkSetting(const Setting &setting,
     return refusedSetting(setting.spec, problem);
 }
 
+// Returns a warning if a value may also be meant as syntax.
+std::optional<Diagnostic> OutgoingProperties::escapeValues(const Setting &setting,
+                                                           RenderedText &rendered) const
+{
+    if (isContentTarget(setting.target)) {
+        const bool isXml = setting.spec.key == m_type.payloadKey && hasXmlPayload();
+        return escapeValuesInContent(rendered, isXml ? ContentSyntax::Xml : ContentSyntax::Any,
+                                     setting.spec.label);
+    }
+
+    if (setting.target == TemplateTarget::Url
+        && !m_configured.value(setting.spec.key).contains(allowQueryComment))
+        escapeValuesInUrl(rendered);
+    return {};
+}
+
 Result<PropertyTree> OutgoingProperties::renderSetting(const Setting &setting,
                                                        const TemplateScope &scope,
                                                        Diagnostics *warnings,
@@ -535,7 +534,10 @@ Result<PropertyTree> OutgoingProperties::renderSetting(const Setting &setting,
             || (isTableTarget(setting.target) && !each.children.empty()
                 && isCredentialEntry(root.children[each.children.front()]));
         // Render only once, because another channel may set a variable at any moment.
-        Result<RenderedText> traced = each.text.trace(scope);
+        Result<RenderedText> traced = each.text.trace(scope, [&](const QByteArray &written) {
+            return isContentTarget(setting.target) && !isCredential
+                && !isInUsernameToken(each.text.source(), written);
+        });
         bool lacksCredential = false;
         if (isCredential) {
             Result<RenderedText> checked = each.text.asCredential(traced);
@@ -553,15 +555,17 @@ Result<PropertyTree> OutgoingProperties::renderSetting(const Setting &setting,
         if (!traced)
             continue;
         RenderedText &rendered = *traced;
-        for (const QByteArray &word : m_literalWords)
-            rendered.unresolved.removeOne(word);
         const bool isInvalid = !each.text.problem().isEmpty();
         if (warnings && !isCredential && (isInvalid || !rendered.unresolved.isEmpty())
             && isUsed()) {
-            *warnings += unresolvedWarnings(setting.spec, rendered);
+            *warnings += unresolvedWarnings(setting.spec, rendered.unsetVariables(m_bareVariables));
             if (isInvalid)
                 *warnings += diagnostic("invalid-template-text"_code, {setting.spec.label});
         }
+        const std::optional<Diagnostic> ambiguity = isCredential ? std::nullopt
+                                                                 : escapeValues(setting, rendered);
+        if (warnings && ambiguity && isUsed())
+            *warnings += *ambiguity;
         RETURN_IF_ERROR(checkSetting(setting, rendered));
         if (setting.target == TemplateTarget::Headers && !each.children.empty()
             && isAddressEntry(root.children[each.children.front()])) {
@@ -573,10 +577,9 @@ Result<PropertyTree> OutgoingProperties::renderSetting(const Setting &setting,
         else if (warnings && hasAttachmentTokens(rendered.text) && isUsed()
                  && DestinationSettings::from(m_configured).reattachAttachments)
             *warnings += diagnostic("attachment-token/setting"_code, {setting.spec.label});
-        if (warnings && setting.target == TemplateTarget::FileName) {
-            if (const auto warning = fileNameWarning(element->text, rendered); warning && isUsed())
-                *warnings += *warning;
-        }
+        if (warnings && setting.target == TemplateTarget::FileName && hasLostItsStem(rendered)
+            && isUsed())
+            *warnings += diagnostic("odd-file-name/empty"_code);
         if (setting.target == TemplateTarget::FileName && rendered.serial.end > 0)
             SerialName::mark(*element, rendered.serial.begin, rendered.serial.end);
         element->text = std::move(rendered.text);
@@ -587,10 +590,6 @@ Result<PropertyTree> OutgoingProperties::renderSetting(const Setting &setting,
     if (isContentTarget(setting.target) && root.text.contains("UsernameToken"))
         markSuppliedUsernameTokens(root, m_configured.value(setting.spec.key), scope.maps,
                                    rootData);
-    if (warnings && setting.spec.key == m_type.payloadKey
-        && QByteArrayView(root.text).trimmed().isEmpty() && isUsed()
-        && !routesNowhere(m_type, m_configured))
-        *warnings += diagnostic("empty-content"_code, {setting.spec.label});
     return root;
 }
 

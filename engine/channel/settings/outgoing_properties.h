@@ -19,14 +19,15 @@ namespace millrace {
 class OutgoingProperties
 {
 public:
-    /// `literalWords` are references, such as `$ref`, that may stay text without a warning.
+    /// `bareVariables` are the names for which `$name` is a variable, even if it is not set.
     OutgoingProperties(PropertyTree configured, ConnectorTypeInfo type,
-                       QByteArrayList literalWords = {});
+                       QByteArrayList bareVariables = {});
 
-    /// Renders all templates, and adds a sentence to `warnings` for each reference that is left as
-    /// text. If that is in a credential for the peer, adds the setting's label to
-    /// `unsetCredentials` instead. Fails with Invalid, naming the setting, if a template fails, any
-    /// other security setting stays unresolved, or message data would become syntax.
+    /// Renders all templates, and escapes their values where that is needed, and adds to `warnings`
+    /// each variable that is left as text. If that is in a credential for the peer, adds the
+    /// setting's label to `unsetCredentials` instead. Fails with Invalid, naming the setting, if a
+    /// template fails, any other security setting stays unresolved, or message data would become
+    /// syntax.
     Result<std::shared_ptr<const PropertyTree>> render(const TemplateScope &scope,
                                                        Diagnostics &warnings,
                                                        QStringList &unsetCredentials) const;
@@ -37,6 +38,10 @@ public:
     const QByteArray &payloadKey() const { return m_type.payloadKey; }
     /// Returns whether the connector accepts only XML as its payload.
     bool hasXmlPayload() const;
+    /// Returns the description of the setting `key`, or null.
+    const PropertySpec *specOf(const QByteArray &key) const;
+    /// Returns whether the payload is a script, which sends by itself.
+    bool hasScriptPayload() const { return m_hasScriptPayload; }
 
     /// Serializes `properties` with credentials masked and the properties class as root element.
     QByteArray toSent(PropertyTree properties) const;
@@ -105,6 +110,7 @@ private:
     void addSql(const PropertySpec &spec, const QByteArray &text);
     void addUndeclaredPasswords(const PropertyTree &parent, const QByteArray &prefix);
     Result<void> checkSetting(const Setting &setting, const RenderedText &rendered) const;
+    std::optional<Diagnostic> escapeValues(const Setting &setting, RenderedText &rendered) const;
     Result<PropertyTree> renderSetting(const Setting &setting, const TemplateScope &scope,
                                        Diagnostics *warnings = nullptr,
                                        QStringList *unsetCredentials = nullptr) const;
@@ -121,10 +127,11 @@ private:
 
     const PropertyTree m_configured;
     const ConnectorTypeInfo m_type;
-    const QByteArrayList m_literalWords;
+    const QByteArrayList m_bareVariables;
     std::vector<Setting> m_settings;
     std::vector<QByteArray> m_contentKeys;
     std::vector<QByteArray> m_outputKeys;
+    bool m_hasScriptPayload = false;
     QByteArray m_addressDigest;
     std::shared_ptr<SpareTrees> m_spareTrees;
     std::shared_ptr<NameClock> m_nameClock; ///< Null unless a path is a template.

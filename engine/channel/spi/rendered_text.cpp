@@ -5,6 +5,7 @@
 #include "engine/model/secrets/credentials.h"
 
 #include <QByteArrayList>
+#include <QRegularExpression>
 #include <QUrl>
 
 #include <algorithm>
@@ -230,6 +231,44 @@ QByteArrayList RenderedText::missingValues() const
     missing.removeIf(
         [](const QByteArray &written) { return !written.contains('{') && !written.contains('('); });
     return missing;
+}
+
+QByteArray nameOfBareReference(const QByteArray &written)
+{
+    static const QRegularExpression bare(uR"(^\$!?([A-Za-z_][\w-]*))"_s);
+    return bare.match(QString::fromLatin1(written)).captured(1).toLatin1();
+}
+
+QByteArrayList RenderedText::unsetVariables(const QByteArrayList &variables) const
+{
+    QByteArrayList unset;
+    for (const QByteArray &written : unresolved) {
+        const QByteArray name = nameOfBareReference(written);
+        const bool isVariable = name.isEmpty() || variables.contains(name)
+            || existingNames.contains(name);
+        // A condition may only have compared it. "${...}" stands for one that #evaluate has found.
+        if (isVariable && (written == "${...}" || text.toLower().contains(written.toLower())))
+            unset += written;
+    }
+    return unset;
+}
+
+void RenderedText::changeValues(const std::function<QByteArray(Span)> &change)
+{
+    QByteArray changed;
+    std::vector<Span> moved;
+    qsizetype copied = 0;
+    for (const Span &span : data) {
+        changed.append(QByteArrayView(text).sliced(copied, span.begin - copied));
+        const qsizetype begin = changed.size();
+        changed += change(span);
+        moved.push_back({begin, changed.size()});
+        copied = span.end;
+    }
+
+    text = changed.append(QByteArrayView(text).sliced(copied));
+    data = std::move(moved);
+    serial = {};
 }
 
 Result<void> RenderedText::check(TemplateTarget target) const

@@ -6,6 +6,7 @@
 
 #include <QByteArrayList>
 
+#include <functional>
 #include <vector>
 
 namespace millrace {
@@ -29,10 +30,18 @@ struct RenderedText
     /// The last part that is the built-in `${SYSTIME}`, `${DATE}` or `${COUNT}`, or the time in the
     /// built-in `${originalFilename}`. Empty if there is none.
     Span serial = {};
+    /// The names at the start of those of `unresolved` that exist, as the `date` of `$date.typo`.
+    QByteArrayList existingNames = {};
 
     /// Returns those of `unresolved` that cannot be meant as text: `${name}` and `$a.call()`, but
     /// not the `$word` of `pa$word`.
     QByteArrayList missingValues() const;
+    /// Returns those of `unresolved` that are in `text` in place of a value: `${name}`, and a
+    /// `$name` that exists or is one of `variables`. Any other, such as the `$ref` of JSON, is
+    /// text.
+    QByteArrayList unsetVariables(const QByteArrayList &variables) const;
+    /// Replaces each value of `data` with the result of `change`, and moves the spans.
+    void changeValues(const std::function<QByteArray(Span)> &change);
 
     /// Fails with Invalid if message data acts as syntax of `target`, alone or together with the
     /// text around it. The error does not quote the data. See docs/reference/templates.md for the
@@ -41,5 +50,8 @@ struct RenderedText
     /// Returns whether different message data could have produced `other`.
     bool matches(const QByteArray &other) const;
 };
+
+/// Returns the `name` of a reference that is written as `$name.member`, or nothing for `${name}`.
+QByteArray nameOfBareReference(const QByteArray &written);
 
 } // namespace millrace

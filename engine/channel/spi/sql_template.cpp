@@ -107,7 +107,11 @@ Result<std::vector<SqlTemplate::Traced>> SqlTemplate::trace(const TemplateScope 
 Result<SqlTemplate::Traced> SqlTemplate::trace(const Parameter &parameter,
                                                const TemplateScope &scope) const
 {
-    ASSIGN_OR_RETURN(RenderedText rendered, parameter.text.trace(scope));
+    bool isNull = false;
+    const auto noteNull = [&isNull](const QByteArray &) { return isNull = true; };
+    ASSIGN_OR_RETURN(RenderedText rendered, parameter.text.trace(scope, noteNull));
+    if (isNull && rendered.text.isEmpty())
+        return Traced();
     if (rendered.text != parameter.reference || !rendered.data.empty())
         return Traced(std::move(rendered));
     if (isSetToNull(scope, parameter.name))

@@ -99,8 +99,8 @@ private:
 class MessageContext final : public TemplateContext
 {
 public:
-    MessageContext(const TemplateScope &scope, const QByteArray &source)
-        : m_scope(scope), m_source(source)
+    MessageContext(const TemplateScope &scope, const QByteArray &source, NullRule emptiesNull = {})
+        : m_scope(scope), m_source(source), m_emptiesNull(std::move(emptiesNull))
     {}
 
     std::optional<TemplateValue> find(const QByteArray &name) override
@@ -139,7 +139,14 @@ public:
         }
         if (std::optional<TemplateValue> value = findOfMessage(name))
             return value;
-        return findBuiltin(name);
+        if (std::optional<TemplateValue> value = findBuiltin(name))
+            return value;
+
+        for (const SharedMap *map : {m_scope.maps.globalChannel, m_scope.maps.global}) {
+            if (map && map->contains(key))
+                return TemplateValue();
+        }
+        return std::nullopt;
     }
 
     // Comparing the text keeps #set, methods and other maps from passing data off as configured.
@@ -158,13 +165,23 @@ public:
     {
         // A reference that #evaluate found may be message data, which must not be reported.
         const QByteArray reference = m_source.contains(written) ? written : QByteArray("${...}");
-        if (!reference.isEmpty() && !m_unresolved.contains(reference))
-            m_unresolved += reference;
+        if (reference.isEmpty() || m_unresolved.contains(reference))
+            return;
+
+        m_unresolved += reference;
+        if (const QByteArray name = nameOfBareReference(reference); !name.isEmpty() && find(name))
+            m_existingNames += name;
+    }
+
+    bool emptiesNull(const QByteArray &written) override
+    {
+        return m_emptiesNull && m_emptiesNull(written);
     }
 
     RenderedText finish(QByteArray text)
     {
-        return {std::move(text), std::move(m_data), std::move(m_unresolved), m_serial};
+        return {std::move(text), std::move(m_data), std::move(m_unresolved), m_serial,
+                std::move(m_existingNames)};
     }
 
 private:
@@ -214,7 +231,9 @@ private:
 
     const TemplateScope &m_scope;
     const QByteArray &m_source;
+    const NullRule m_emptiesNull;
     QByteArrayList m_unresolved;
+    QByteArrayList m_existingNames;
     ConfiguredTexts m_configured;
     std::vector<RenderedText::Span> m_data;
     SerialTexts m_serials;
@@ -263,9 +282,11 @@ void reportMistypedReferences(const QByteArray &source, const QByteArray &output
         const QByteArrayView written = QByteArrayView(source).sliced(begin, end + 1 - begin);
         const char afterName = *std::find_if_not(written.begin() + 2, written.end(), continuesName);
         const bool isReference = startsName(written[2]) && afterName != ':';
-        const bool isEscaped = begin > 0 && source[begin - 1] == '\\';
-        if (!isReference && !isEscaped && !written.startsWith("${ATTACH:")
-            && output.contains(written))
+        if (isReference)
+            continue;
+        const bool isEscaped = (begin > 0 && source[begin - 1] == '\\')
+            || source.lastIndexOf("#[[", begin) > source.lastIndexOf("]]#", begin);
+        if (!isEscaped && !written.startsWith("${ATTACH:") && output.contains(written))
             context.leftAsText(written.toByteArray());
     }
 }
@@ -311,9 +332,10 @@ Result<QByteArray> TemplateText::render(const TemplateScope &scope) const
     return std::move(rendered.text);
 }
 
-Result<RenderedText> TemplateText::trace(const TemplateScope &scope) const
+Result<RenderedText> TemplateText::trace(const TemplateScope &scope,
+                                         const NullRule &emptiesNull) const
 {
-    MessageContext context(scope, m_text);
+    MessageContext context(scope, m_text, emptiesNull);
     if (!m_problem.isEmpty() && isMeantAsTemplate(m_text, context))
         return Error{ErrorCode::Script, u"A template cannot be parsed: "_s + m_problem};
     if (!m_template)

@@ -21,6 +21,10 @@ struct TemplateScope
     std::optional<Timestamp> time = {}; ///< Replaces the clock in `${SYSTIME}` and `${DATE}`.
 };
 
+/// Returns whether a reference to null, given as it is written, is empty. If not, or if there is no
+/// rule, it is unresolved like one that is not set.
+using NullRule = std::function<bool(const QByteArray &)>;
+
 /// A compiled connector property with `${references}` and Velocity directives. See
 /// docs/reference/templates.md.
 ///
@@ -46,7 +50,7 @@ public:
     /// Returns the rendered UTF-8 text. Fails like VelocityTemplate::render().
     Result<QByteArray> render(const TemplateScope &scope) const;
     /// Like render(), but also tells which parts are message data and which had no value.
-    Result<RenderedText> trace(const TemplateScope &scope) const;
+    Result<RenderedText> trace(const TemplateScope &scope, const NullRule &emptiesNull = {}) const;
     /// Like trace(), for a credential or security setting. Also fails, with Invalid, if a `${…}`
     /// stays unresolved. That error does not quote the text.
     Result<RenderedText> traceCredential(const TemplateScope &scope) const;

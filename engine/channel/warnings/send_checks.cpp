@@ -2,8 +2,14 @@
 #include "engine/channel/warnings/send_checks.h"
 
 #include "engine/channel/attachment/attachment_tokens.h"
+#include "engine/channel/scripts/script_contexts.h"
+#include "engine/channel/warnings/known_damage.h"
 #include "engine/datatype/hl7v2/response_validator.h"
-#include "engine/model/diagnostics/diagnostic_table.h"
+#include "engine/model/message/run_record.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
 
 namespace millrace {
 
@@ -20,95 +26,236 @@ QByteArrayList textsOfSetting(const PropertyTree &setting)
     return texts;
 }
 
-// Returns nothing if the store cannot be read.
-std::optional<OutputSources> loadOutputSources(const CompiledChannel &compiled,
-                                               const ProcessingContext &processing,
-                                               const ConnectorMessage &message)
+// Returns the source's Raw content. If the store cannot tell, Encoded stands in for it, so that the
+// channel is not blamed.
+QByteArray receivedContentOf(const CompiledChannel &compiled, const ProcessingContext &processing,
+                             const ConnectorMessage &message)
 {
-    OutputSources sources = outputSourcesOf(message);
-    std::optional<QByteArray> received = processing.received;
-    if (!received) {
-        const auto stored = compiled.store->openReader()->load(compiled.config.id,
-                                                               message.messageId);
-        if (!stored)
-            return std::nullopt;
-        for (const ConnectorMessage &row : stored->connectorMessages) {
-            if (row.isSource() && row.raw)
-                received = row.raw->data;
-            // Without Encoded, the queue sends what its transformer has made earlier.
-            const bool isOwnResult = row.metaDataId == message.metaDataId && !message.raw;
-            if (row.encoded && (row.isSource() || isOwnResult))
-                sources.checked += row.encoded->data;
+    if (processing.received)
+        return *processing.received;
+
+    const auto stored = compiled.store->openReader()->load(compiled.config.id, message.messageId);
+    const ConnectorMessage *source = stored ? connectorAt(*stored, sourceMetaDataId) : nullptr;
+    return source && source->raw ? source->raw->data : message.encoded.value_or(Content()).data;
+}
+
+// Binary content, such as DICOM, arrives as Base64.
+QByteArray decodedIfBase64(const QByteArray &content)
+{
+    static const QRegularExpression base64(uR"(^[A-Za-z\d+/=\s]*$)"_s);
+    return QString::fromLatin1(content.left(200)).contains(base64) ? QByteArray::fromBase64(content)
+                                                                   : QByteArray();
+}
+
+QByteArrayList sharedTextsOf(const CompiledChannel &compiled)
+{
+    const ScriptMaps maps = sharedMaps(compiled);
+    QByteArrayList texts = maps.configuration ? textsOfValues(*maps.configuration)
+                                              : QByteArrayList();
+    for (const SharedMap *map : {maps.globalChannel, maps.global}) {
+        if (map)
+            texts += textsOfValues(map->snapshot());
+    }
+    return texts;
+}
+
+bool hasEntries(const PropertyTree &properties, QByteArrayView key)
+{
+    const PropertyTree *list = properties.find(key);
+    return list && !list->children.empty();
+}
+
+// Checks the rendered properties of one message.
+class OutgoingCheck
+{
+public:
+    OutgoingCheck(const CompiledChannel &compiled, const ProcessingContext &processing,
+                  const Destination &destination, const ConnectorMessage &message,
+                  const PropertyTree &properties)
+        : m_compiled(compiled), m_processing(processing), m_outgoing(destination.properties()),
+          m_configured(destination.config().properties), m_message(message),
+          m_properties(properties), m_received(processing.received),
+          m_connector(destination.connector()),
+          m_check(destination.filterTransformer().outputCheck([this] { return sources(); }))
+    {
+        m_check.wording = [&compiled] { return compiled.wording.own(); };
+        m_check.sharedValues = [&compiled] { return sharedTextsOf(compiled); };
+        m_check.isFromHl7Writer = message.encoded && message.encoded->dataType == u"HL7V2";
+    }
+    Q_DISABLE_COPY_MOVE(OutgoingCheck)
+
+    Diagnostics run()
+    {
+        for (const QByteArray &key : m_outgoing.outputKeys()) {
+            const PropertyTree *setting = m_properties.find(key);
+            const bool isRelayed = setting && setting->children.empty()
+                && setting->text == m_received;
+            if (setting && !isRelayed)
+                checkSetting(key, *setting);
+        }
+        if (m_outgoing.hasScriptPayload())
+            checkContentOfScript();
+        checkPassedVariables();
+        return m_found;
+    }
+
+private:
+    void checkSetting(const QByteArray &key, const PropertyTree &setting)
+    {
+        const PropertySpec *spec = m_outgoing.specOf(key);
+        const PropertyTree *configured = m_configured.find(key);
+        m_check.templateText = configured ? textsOfSetting(*configured).join(' ') : QByteArray();
+        m_check.label = spec ? spec->label : QString();
+
+        const QByteArrayList texts = textsOfSetting(setting);
+        for (const QByteArray &text : texts)
+            m_found += damageIn(text);
+        if (spec && targetOf(*spec) == TemplateTarget::FileName && hasReceivedSlash(setting.text))
+            m_found += diagnostic("odd-file-name/folder"_code);
+
+        if (key == m_outgoing.payloadKey())
+            checkPayload(setting.text);
+        if (key == m_outgoing.payloadKey() || key == SqlTemplate::parametersKey)
+            m_found += cutValuesRead(texts.join(), m_message, m_compiled.wording);
+    }
+
+    Diagnostics damageIn(const QByteArray &text)
+    {
+        const Diagnostics known = knownDamageIn(text, m_message);
+        return m_check.checkValues(text)
+            + (known.isEmpty() || text == received() ? Diagnostics() : known);
+    }
+
+    void checkPayload(const QByteArray &content)
+    {
+        if (QByteArrayView(content).trimmed().isEmpty()) {
+            if (!mayBeEmpty())
+                m_found += diagnostic("empty-content"_code, {m_check.label});
+            return;
+        }
+
+        // A token stands for content that is not here.
+        if (!hasAttachmentTokens(content)) {
+            m_found += m_outgoing.hasXmlPayload() ? OutputCheck::checkMarkup(content)
+                                                  : m_check.checkSyntax(content);
         }
     }
-    if (!received)
-        return sources;
 
-    // The defect may have been moved into an attachment.
-    const auto whole = Reattacher(compiled, processing.storage, message)
-                           .replaceTokens(*received, Reattach::Contents);
-    sources.received += whole ? *whole : *received;
-    return sources;
-}
-
-// Version 1.3 checked only content, so warningsAsErrors must not fail a message for an address.
-Diagnostics withoutContentCodes(Diagnostics found)
-{
-    for (Diagnostic &each : found) {
-        if (each.is("xml-in-value/component"_code))
-            each = diagnostic("field-as-xml"_code, {each.arguments.first().replace(u'.', u'-')});
+    bool mayBeEmpty()
+    {
+        const QByteArray &text = m_check.templateText;
+        const bool choosesWhatToAppend = m_properties.flag("outputAppend", false)
+            && text.contains("#if");
+        const bool sendsOtherData = hasEntries(m_properties, "attachments")
+            || hasEntries(m_properties, "mapVariables")
+            || m_configured.value("subject").contains('$');
+        return !text.contains('$') || m_connector.discards(m_properties) || choosesWhatToAppend
+            || sendsOtherData || (text.contains("message.") && received().trimmed().isEmpty());
     }
-    found.removeIf([](const Diagnostic &each) { return each.type().failsWithWarningsAsErrors; });
-    return found;
-}
+
+    // Finds "${accession}.xml" as "26/0042.xml". A path that a script has put together is meant,
+    // and so is a value that is the whole name or is followed by a slash.
+    bool hasReceivedSlash(const QByteArray &name)
+    {
+        const qsizetype slash = name.lastIndexOf('/');
+        if (slash < 0)
+            return false;
+
+        const QByteArrayList values = textsOfValues(m_message.channelMap)
+            + textsOfValues(m_message.connectorMap);
+        return std::ranges::any_of(values, [&](const QByteArray &value) {
+            const qsizetype begin = value.contains('/') ? name.lastIndexOf(value, slash) : -1;
+            const qsizetype end = begin + value.size();
+            return begin >= 0 && slash + 1 < end && end < name.size() && received().contains(value);
+        });
+    }
+
+    // What a script sends is not known, but one that asks for Encoded is going to use it. It may
+    // well replace the escape sequences.
+    void checkContentOfScript()
+    {
+        m_check.templateText = m_configured.value(m_outgoing.payloadKey());
+        m_check.label.clear();
+        const bool readsEncoded = m_check.templateText.contains("getEncoded");
+        if (!readsEncoded || !m_message.encoded || m_message.encoded->data == m_received)
+            return;
+
+        Diagnostics found = damageIn(m_message.encoded->data);
+        found.removeIf([](const Diagnostic &each) { return each.is("hl7-escape"_code); });
+        m_found += found;
+    }
+
+    // The target of a Channel Writer would take damage in them for something that a sender wrote.
+    // It may expect XML and escape sequences, as the scripts of this channel do.
+    void checkPassedVariables()
+    {
+        const PropertyTree *names = m_properties.child("mapVariables");
+        if (!names || names->children.empty())
+            return;
+
+        ValueMap passed;
+        for (const PropertyTree &name : names->children) {
+            const QString key = QString::fromUtf8(name.text);
+            passed.insert(key, m_message.connectorMap.value(key, m_message.channelMap.value(key)));
+        }
+
+        const PropertySpec *spec = m_outgoing.specOf("mapVariables");
+        m_check.templateText.clear();
+        m_check.label = spec ? spec->label : QString();
+        for (const QByteArray &text : textsOfValues(passed)) {
+            for (const Diagnostic &each : damageIn(text)) {
+                if (!each.is("hl7-escape"_code) && !each.is("field-as-xml"_code))
+                    m_found += each;
+            }
+        }
+    }
+
+    const QByteArray &received()
+    {
+        if (!m_received)
+            m_received = receivedContentOf(m_compiled, m_processing, m_message);
+        return *m_received;
+    }
+
+    OutputSources sources()
+    {
+        OutputSources sources = sourcesAtDestination(m_compiled, m_processing, m_message);
+        sources.received += decodedIfBase64(sources.received.first());
+        return sources;
+    }
+
+    const CompiledChannel &m_compiled;
+    const ProcessingContext &m_processing;
+    const OutgoingProperties &m_outgoing;
+    const PropertyTree &m_configured;
+    const ConnectorMessage &m_message;
+    const PropertyTree &m_properties;
+    std::optional<QByteArray> m_received; // The source's Raw content.
+    const DestinationConnector &m_connector;
+    OutputCheck m_check;
+    Diagnostics m_found;
+};
 
 } // namespace
 
-// If it is unknown what has arrived, the output stands in for that, so the channel is not blamed.
 OutputSources sourcesAtDestination(const CompiledChannel &compiled,
                                    const ProcessingContext &processing,
                                    const ConnectorMessage &message)
 {
-    return loadOutputSources(compiled, processing, message)
-        .value_or(OutputSources{{message.encoded.value_or(Content()).data}});
+    // The defect may have been moved into an attachment.
+    const QByteArray received = receivedContentOf(compiled, processing, message);
+    const auto whole = Reattacher(compiled, processing.storage, message)
+                           .replaceTokens(received, Reattach::Contents);
+    OutputSources sources = outputSourcesOf(message);
+    sources.received.prepend(whole ? *whole : received);
+    return sources;
 }
 
 Diagnostics checkOutgoing(const CompiledChannel &compiled, const ProcessingContext &processing,
                           const Destination &destination, const ConnectorMessage &message,
                           const PropertyTree &properties)
 {
-    OutputCheck check = destination.filterTransformer().outputCheck([&] {
-        OutputSources sources = loadOutputSources(compiled, processing, message)
-                                    .value_or(OutputSources{textsOfSetting(properties)});
-        if (message.encoded)
-            sources.checked += message.encoded->data;
-        return sources;
-    });
-
-    Diagnostics found;
-    for (const QByteArray &key : destination.properties().outputKeys()) {
-        const PropertyTree *setting = properties.find(key);
-        if (!setting || setting->text == processing.received)
-            continue;
-
-        if (!message.encoded || setting->text != message.encoded->data) {
-            const PropertyTree *configured = destination.config().properties.find(key);
-            check.templateText = configured ? textsOfSetting(*configured).join(' ') : QByteArray();
-            const bool isContent = std::ranges::count(destination.properties().contentKeys(), key)
-                > 0;
-            for (const QByteArray &text : textsOfSetting(*setting)) {
-                const Diagnostics own = check.checkValues(text);
-                found += isContent ? own : withoutContentCodes(own);
-            }
-        }
-
-        // The token of a streamed attachment stands for content that is not here.
-        if (key != destination.properties().payloadKey() || hasAttachmentTokens(setting->text))
-            continue;
-        found += destination.properties().hasXmlPayload() ? OutputCheck::checkMarkup(setting->text)
-                                                          : check.checkSyntax(setting->text);
-    }
-    return found;
+    return OutgoingCheck(compiled, processing, destination, message, properties).run();
 }
 
 std::optional<SendResult> resultOfIgnoredNack(const Destination &destination,

@@ -9,13 +9,14 @@
 
 namespace millrace {
 
-/// Returns the texts from which a destination makes its output, except for the result of its own
-/// transformer. This reads the store if the message is from a queue or has attachments.
+/// Returns what has come from outside for `message`, beginning with the source's Raw content. This
+/// reads the store if the message is from a queue or has attachments.
 OutputSources sourcesAtDestination(const CompiledChannel &compiled,
                                    const ProcessingContext &processing,
                                    const ConnectorMessage &message);
 
-/// Returns what templates and attachments have damaged in `properties`, which are about to be sent.
+/// Returns what the channel has damaged in the rendered `properties`, whichever of its stages did
+/// it. If they look damaged, and the message is from a queue, this reads the store.
 Diagnostics checkOutgoing(const CompiledChannel &compiled, const ProcessingContext &processing,
                           const Destination &destination, const ConnectorMessage &message,
                           const PropertyTree &properties);

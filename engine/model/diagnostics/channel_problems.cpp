@@ -678,12 +678,6 @@ std::vector<DiagnosticType> scriptWarningRows()
          .texts = {{"",
                     "this script cannot use %1, because the library \"%2\" is not enabled for "
                     "this channel."}}},
-        {.code = "literal-dollar",
-         .meaning = "A template has a `$word` that nothing sets, so it is sent as text.",
-         .remedy = "Write `#[[$word]]#` if it is text.",
-         .texts = {{"",
-                    "$%1 is sent as text unless something sets it. Write #[[$%1]]# if it is "
-                    "text, or ${%1} if it is a variable."}}},
         {.code = "missing-configuration-key",
          .traits = ProblemTrait::DependsOnMachine,
          .meaning = "The configuration map lacks a key that a script or setting reads.",

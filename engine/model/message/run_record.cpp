@@ -37,6 +37,11 @@ auto storedMembers(RunStart &start)
     return std::tie(start.connector, start.time);
 }
 
+auto storedMembers(KnownDamage &damage)
+{
+    return std::tie(damage.warning, damage.signs, damage.intactForms);
+}
+
 auto storedMembers(RunRecord &run)
 {
     return std::tie(run.replaces, run.storedSends, run.earlierStarts, run.wasAnsweredWithError,
@@ -46,7 +51,7 @@ auto storedMembers(RunRecord &run)
                     run.beforeSend, run.addedAttachments, run.replacedAttachments, run.inexactKeys,
                     run.handedOn, run.refusals, run.retryAfterMillis, run.addressDigest,
                     run.keptPlaces, run.credentialsDigest, run.contribution, run.sourceDamage,
-                    run.contentCheck);
+                    run.contentCheck, run.knownDamage, run.outsideMarks);
 }
 
 auto storedMembers(Content &content)
@@ -194,7 +199,8 @@ bool RunRecord::isAlwaysStored() const
 {
     return !replaces.empty() || !takenOver.empty() || isEdited || imitatesChannelWriter
         || sendsByScript || !addedAttachments.isEmpty() || !sourceResponses.isEmpty()
-        || wasAnsweredWithError || contribution || !sourceDamage.isEmpty();
+        || wasAnsweredWithError || contribution || !sourceDamage.isEmpty() || !knownDamage.empty()
+        || !outsideMarks.isEmpty();
 }
 
 bool RunRecord::skips(MetaDataId destination) const
@@ -264,7 +270,9 @@ RunRecord recordForNext(const RunRecord &before)
             .inputs = before.inputs,
             .replacedAttachments = before.replacedAttachments,
             .keptPlaces = before.keptPlaces,
-            .sourceDamage = before.sourceDamage};
+            .sourceDamage = before.sourceDamage,
+            .knownDamage = before.knownDamage,
+            .outsideMarks = before.outsideMarks};
 }
 
 bool survivesStorage(const ValueMap &map)

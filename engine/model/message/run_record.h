@@ -8,6 +8,8 @@
 
 #include "engine/model/message/message.h"
 
+#include <QByteArrayList>
+
 #include <map>
 #include <set>
 
@@ -60,6 +62,16 @@ enum class ContentCheck {
     AllLevels, ///< Each one whose level is Fail.
     ChosenLevels, ///< Only those to which a user has given that level.
     None, ///< A user has chosen to send damaged content as it is.
+};
+
+/// Damage that a script or a parser has caused, and that matters only where it reaches an output.
+struct KnownDamage
+{
+    Diagnostic warning;
+    QByteArrayList signs = {}; ///< An output that contains one of these has the damage,
+    QByteArrayList intactForms = {}; ///< unless it also contains one of these.
+
+    bool operator==(const KnownDamage &) const = default;
 };
 
 /// The record of one run at one connector. A destination begins with a copy of the record of the
@@ -128,6 +140,9 @@ struct RunRecord
     /// The warnings of the source that fail each destination. A queue does not load the source.
     Diagnostics sourceDamage = {};
     ContentCheck contentCheck = ContentCheck::AllLevels;
+    std::vector<KnownDamage> knownDamage = {}; ///< Of this connector and those before it.
+    /// What looks like damage, but has been read from outside by their scripts; see OutputSources.
+    QByteArrayList outsideMarks = {};
 
     /// Returns whether the record matters even if its connector succeeds. For the others, see
     /// WriteBatch::storeRun().

@@ -13,6 +13,7 @@
 #include "engine/script/realm/effects.h"
 #include "engine/script/realm/host.h"
 #include "engine/script/realm/java_errors.h"
+#include "engine/script/realm/outside_text.h"
 #include "engine/script/realm/run_control.h"
 #include "engine/script/realm/values.h"
 #include "engine/script/trace/tracing.h"
@@ -719,6 +720,7 @@ void addDatabaseFunctions(JSContext *context, JSValueConst native)
                 {"commit", commit, 0},
                 {"rollback", rollback, 0},
                 {"close", closeDatabase, 0}});
+    reportResultsAsOutsideText(context, prototype, {"query"});
     JS_SetClassProto(context, id, prototype);
     addNatives(context, native,
                {{"connectDatabase", connectDatabase, 5},

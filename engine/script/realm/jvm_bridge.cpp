@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/realm/jvm_bridge.h"
+#include "engine/script/realm/outside_text.h"
 #include "engine/script/realm/script_failure.h"
 
 #include "engine/base/jvm/java_installation.h"
@@ -157,8 +158,11 @@ public:
         const auto is = [&](jclass type) { return m_env->IsInstanceOf(value, type); };
         if (!value)
             return JS_NULL;
-        if (is(m_names.string))
-            return js::newUtf8(m_context, withSurrogates(jni::textOf(m_env, value)));
+        if (is(m_names.string)) {
+            const QByteArray text = withSurrogates(jni::textOf(m_env, value));
+            reportOutsideText(m_context, text); // Java can have read it anywhere.
+            return js::newUtf8(m_context, text);
+        }
         if (is(m_names.number))
             return JS_NewFloat64(m_context, m_env->GetDoubleField(value, m_names.numberValue));
         if (is(m_names.boolean))

@@ -71,6 +71,19 @@ private:
     size_t m_size;
 };
 
+// Tells an entry of a map that is null from one that is missing, if `step` has given null.
+bool readsNullEntry(const TemplateValue &holder, const TemplateStep &step,
+                    const TemplateArguments &arguments)
+{
+    const TemplateMap *map = holder.map();
+    if (!map)
+        return false;
+    if (step.kind == TemplateStep::Kind::Property)
+        return map->find(step.name) != nullptr;
+    const bool readsEntry = step.kind == TemplateStep::Kind::Index || step.name == "get";
+    return readsEntry && arguments.size() == 1 && map->find(arguments.front()) != nullptr;
+}
+
 const QByteArray loopName = "foreach";
 const QByteArray bodyName = "bodyContent";
 
@@ -151,6 +164,7 @@ TemplateRenderer::Flow TemplateRenderer::renderStatement(const TemplateStatement
                                                          QByteArray &out)
 {
     using Kind = TemplateStatement::Kind;
+    m_absence = Absence::None;
     switch (statement.kind) {
     case Kind::Text: put(out, statement.text); break;
     case Kind::Reference: renderReference(statement, out); break;
@@ -181,7 +195,8 @@ void TemplateRenderer::renderReference(const TemplateStatement &statement, QByte
         put(out, (value.isNull() ? "\\" : "") + reference.written);
     } else if (value.isNull()) {
         put(out, half);
-        if (reference.isQuiet)
+        if (reference.isQuiet
+            || (m_absence == Absence::Null && m_context.emptiesNull(reference.written)))
             substitute(out, reference.root, {});
         else
             leaveAsText(out, reference.written);
@@ -225,6 +240,8 @@ TemplateRenderer::Flow TemplateRenderer::renderForeach(const TemplateStatement &
     for (TemplateValue &item : items) {
         Budget::spend(1);
         state->next();
+        m_absence = Absence::Null;
+        noteAssigned(statement.target.root, item);
         element.set(std::move(item));
         if (const Flow flow = renderBlock(statement.branches.front().block, out);
             flow == Flow::Stop)
@@ -265,7 +282,9 @@ TemplateRenderer::Flow TemplateRenderer::renderMacro(const TemplateMacro &macro,
         const TemplateExpression *given = i < call.arguments.size()
             ? &call.arguments[i]
             : macro.parameters[i].defaultValue.get();
+        m_absence = Absence::None;
         values.push_back(given ? evaluate(*given) : TemplateValue());
+        noteAssigned(macro.parameters[i].name, values.back());
     }
 
     std::vector<std::unique_ptr<Scoped>> parameters;
@@ -318,6 +337,7 @@ void TemplateRenderer::assign(const TemplateReference &target, const TemplateVal
     if (hasFailed() || target.alternate)
         return;
     if (target.steps.empty()) {
+        noteAssigned(target.root, value);
         // A loop that appends to a variable needs memory only for the latest text.
         const TemplateValue old = std::exchange(m_variables[target.root], value);
         if (const auto *text = old.get<QByteArray>(); text && text->isDetached())
@@ -443,6 +463,11 @@ TemplateValue TemplateRenderer::joined(const TemplateValue &left, const QByteArr
 TemplateValue TemplateRenderer::evaluateReference(const TemplateReference &reference)
 {
     TemplateValue value = lookUp(reference.root);
+    if (value.isNull()) {
+        const bool isSet = m_nullVariables.contains(reference.root);
+        m_absence = std::max(m_absence, isSet ? Absence::Null : Absence::Unset);
+    }
+
     for (const TemplateStep &step : reference.steps) {
         if (value.isNull() || hasFailed())
             break;
@@ -482,6 +507,11 @@ std::optional<TemplateValue> TemplateRenderer::takeStep(const TemplateValue &val
     case Kind::Method: call = callMethod(value, step.name, arguments); break;
     case Kind::Index: call = readIndex(value, arguments.front()); break;
     }
+    if (call.outcome == TemplateCall::Outcome::NoSuchMethod
+        && std::ranges::none_of(arguments, &TemplateValue::isNull))
+        m_absence = Absence::Unset;
+    else if (call.value.isNull() && readsNullEntry(value, step, arguments))
+        m_absence = std::max(m_absence, Absence::Null);
     return finished(std::move(call), step.kind == Kind::Index ? QByteArray("[]") : step.name);
 }
 
@@ -513,8 +543,21 @@ TemplateValue TemplateRenderer::lookUp(const QByteArray &name)
         return {};
     if (const auto *text = value->get<QByteArray>())
         Budget::addInput(text->size());
+    if (value->isNull())
+        m_nullVariables.insert(name);
     m_variables.insert(name, *value);
     return *value;
+}
+
+// A variable that gets the value of one that is not set is not set either.
+void TemplateRenderer::noteAssigned(const QByteArray &name, const TemplateValue &value)
+{
+    if (!value.isNull())
+        return;
+    if (m_absence == Absence::Null)
+        m_nullVariables.insert(name);
+    else
+        m_nullVariables.remove(name);
 }
 
 TemplateValue TemplateRenderer::copyForContainer(const TemplateValue &value)

@@ -5,6 +5,7 @@
 #include "engine/script/template/velocity_template.h"
 
 #include <QHash>
+#include <QSet>
 
 #include <memory>
 #include <optional>
@@ -26,6 +27,8 @@ public:
 
 private:
     enum class Flow { Next, Break, Stop }; ///< Stop is also used after a failure.
+    /// Why a value is null. If there are several reasons, the last of these counts.
+    enum class Absence { None, Null, Unset };
     class Depth;
     class Scoped;
 
@@ -51,6 +54,7 @@ private:
     std::optional<TemplateValue> takeStep(const TemplateValue &value, const TemplateStep &step);
     std::optional<TemplateValue> finished(TemplateCall call, const QByteArray &what);
     TemplateValue lookUp(const QByteArray &name);
+    void noteAssigned(const QByteArray &name, const TemplateValue &value);
     TemplateValue copyForContainer(const TemplateValue &value);
     QByteArray textOf(const TemplateValue &value);
 
@@ -70,6 +74,8 @@ private:
     QHash<QByteArray, const TemplateMacro *> m_macros;
     /// Keeps the trees of #evaluate alive, because m_macros may point into them.
     std::vector<std::shared_ptr<const TemplateTree>> m_evaluated;
+    QSet<QByteArray> m_nullVariables; ///< Those that are null although they are set.
+    Absence m_absence = Absence::None; ///< Of the statement that is being evaluated.
     int m_depth = 0;
     int m_macroDepth = 0;
     std::optional<Error> m_error;

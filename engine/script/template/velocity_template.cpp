@@ -13,10 +13,6 @@ namespace {
 class ReferenceFinder
 {
 public:
-    enum class Form { Braced, Bare };
-
-    explicit ReferenceFinder(Form form) : m_form(form) {}
-
     QByteArrayList find(const TemplateTree &tree)
     {
         for (const TemplateMacro &macro : tree.macros) {
@@ -41,10 +37,8 @@ private:
     {
         for (const TemplateStatement &statement : block) {
             const TemplateReference &target = statement.target;
-            const bool hasForm = m_form == Form::Braced ? target.written.startsWith("${")
-                                                        : target.written.mid(1) == target.root;
-            const bool isWritten = hasForm && !target.isQuiet && !target.alternate
-                && statement.backslashes % 2 == 0;
+            const bool isWritten = target.written.startsWith("${") && !target.isQuiet
+                && !target.alternate && statement.backslashes % 2 == 0;
             if (statement.kind == Kind::Reference && isWritten)
                 m_found << target.root;
             else if (statement.kind == Kind::Foreach || statement.kind == Kind::Set
@@ -57,7 +51,6 @@ private:
         }
     }
 
-    const Form m_form;
     QSet<QByteArray> m_own{"foreach", "velocityCount", "bodyContent"};
     QByteArrayList m_found;
 };
@@ -78,12 +71,7 @@ Result<QByteArray> VelocityTemplate::render(TemplateContext &context,
 
 QByteArrayList VelocityTemplate::references() const
 {
-    return ReferenceFinder(ReferenceFinder::Form::Braced).find(*m_tree);
-}
-
-QByteArrayList VelocityTemplate::bareWords() const
-{
-    return ReferenceFinder(ReferenceFinder::Form::Bare).find(*m_tree);
+    return ReferenceFinder().find(*m_tree);
 }
 
 } // namespace millrace

@@ -28,6 +28,9 @@ public:
     {}
     /// Reports that a reference has no value and is used as text, as it was `written`.
     virtual void leftAsText(const QByteArray & /*written*/) {}
+    /// Returns whether the reference `written` is empty. It is asked if a variable or an entry of a
+    /// map exists and is null. Otherwise that stays as text too, as in Velocity.
+    virtual bool emptiesNull(const QByteArray & /*written*/) { return false; }
 };
 
 /// The budget of one rendering, which protects against endless loops and unbounded output.
@@ -53,8 +56,6 @@ public:
     /// Returns the distinct variables that the template outputs without setting them, in order of
     /// appearance. Optional uses (`$!{name}`, `${name|'else'}` and conditions) are not counted.
     QByteArrayList references() const;
-    /// Like references(), for those that are written as `$name`, without braces or members.
-    QByteArrayList bareWords() const;
 
 private:
     explicit VelocityTemplate(std::shared_ptr<const TemplateTree> tree) : m_tree(std::move(tree)) {}

@@ -214,14 +214,13 @@ def a_failed_route_of_a_reader_warns(box):
 
 
 @check
-def empty_results_and_unset_variables_of_scripts_warn(box):
+def empty_results_and_unset_variables_of_scripts_fail(box):
     empty, replace = (
         "$c('pdf', '');",
         "msg = replacer.replaceValues('a ${nope} $ref', connectorMessage);",
     )
-    queued = box.channel(
-        "queued", destination=writer(box, "x", regenerateTemplate=True, **QUEUED), step=replace
-    )
+    sends_later = writer(box, "${message.encodedData}", regenerateTemplate=True, **QUEUED)
+    queued = box.channel("queued", destination=sends_later, step=replace)
     tree = ET.parse(queued)
     source, destination = (
         tree.find(f".//{name}/transformer/elements") for name in ("sourceConnector", "connector")
@@ -230,7 +229,7 @@ def empty_results_and_unset_variables_of_scripts_warn(box):
     tree.write(queued)
     box.serve(
         box.channel("empty", destination=writer(box, "${pdf}", binary=True), step=empty),
-        box.channel("source", step=replace),
+        box.channel("source", destination=writer(box, "${message.encodedData}"), step=replace),
         queued,
         box.channel(
             "after", settings={"postprocessingScript": "replacer.replaceValues('${nope}');"}
@@ -239,24 +238,17 @@ def empty_results_and_unset_variables_of_scripts_warn(box):
         box.channel("set", step="$c('nope', 1);" + replace),
         box.channel("nowhere", step=empty, settings={"channelTemplate": "${pdf}"}),
     )
-    unset = "Script: ${nope} has no value and was left as text by replacer."
-    for is_strict in False, True:
-        if is_strict:
-            box.engine.cli(
-                "settings", "--set", "warningsAsErrors=true", "--data-dir", str(box.data)
-            )
-            box.serve()
-        sent, transformed = ("ERROR", "ERROR") if is_strict else ("SENT", "TRANSFORMED")
-        expected = {
-            "empty": (sent, 'The setting "Template" produced no content.'),
-            "source": (transformed, unset),
-            "queued": (sent, unset),
-            "after": ("TRANSFORMED", unset),
-            "blank": None,
-            "set": None,
-            "nowhere": None,
-        }
-        expect({name: warnings_of(box, name) for name in expected}, expected)
+    unset = "${nope} has no value and was left as text by replacer."
+    expected = {
+        "empty": ("ERROR", 'The setting "Template" produced no content.'),
+        "source": ("ERROR", unset),
+        "queued": ("ERROR", unset),
+        "after": ("TRANSFORMED", "Script: " + unset),
+        "blank": None,
+        "set": None,
+        "nowhere": None,
+    }
+    expect({name: warnings_of(box, name) for name in expected}, expected)
 
 
 def log_of(box):
@@ -282,16 +274,10 @@ def properties_of_a_channel_are_reported_once(box):
     expect((box.folder / "json.out").read_text(), '{"$ref":"#/a","v":"1"}')
     expect(
         [warnings_of(box, "rare") for _ in range(3)],
-        [("SENT", '$rare has no value and was left as text in the setting "Template".')] * 3,
+        [("ERROR", '$rare has no value and was left as text in the setting "Template".')] * 3,
     )
     log = log_of(box)
-    expect(
-        [
-            log.count(text)
-            for text in ("Write #[[", "Write #[[$ref]]#", "it fails for every message")
-        ],
-        [1, 1, 1],
-    )
+    expect(log.count("it fails for every message"), 1)
     assert 0 < log.count("A message has a warning") < 3, log
 
 

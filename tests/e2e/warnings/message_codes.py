@@ -11,67 +11,15 @@ import xml.etree.ElementTree as ET
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "support"))
 from driver import Mllp, reserve_port
+from file_cases import MSH, NO_STEP, PATIENT, Case, hl7, set_data_type, value, written
 from harness import DESTINATION, QUEUED, SOURCE, TESTS, check, expect, main
 from scripted_peers import Http, Peer, http_sender, reply
 from session import Session
 from warning_checks import HTTP, OK, RETRIES, Frames, codes_of, listener, tcp_sender
 
-MSH = "MSH|^~\\&|A||B||||ADT^A01|1|P|2.5\r"
-PATIENT = MSH + "PID|1||7~8||Doe \\T\\ Son^Ann|||F\r"
 FUNCTIONS = (
     "var Mapping = {};" + (TESTS.parent / "engine/authoring/mapping/functions.js").read_text()
 )
-TYPE_CLASSES = {
-    "HL7V2": "hl7v2.HL7v2",
-    "JSON": "json.JSON",
-    "DELIMITED": "delimited.Delimited",
-}
-
-
-def set_data_type(transformer, name):
-    kind = f"com.mirth.connect.plugins.datatypes.{TYPE_CLASSES[name]}DataTypeProperties"
-    for side in "inbound", "outbound":
-        transformer.find(side + "DataType").text = name
-        transformer.remove(transformer.find(side + "Properties"))
-        ET.SubElement(transformer, side + "Properties", {"class": kind})
-
-
-@dataclasses.dataclass
-class Case:
-    """A channel that writes a file, and the code that one message gets there, if any."""
-
-    code: str
-    step: str = "1;"
-    template: str = "${message.encodedData}"
-    message: str = "a"
-    data_type: str = None
-    writer: dict = dataclasses.field(default_factory=dict)
-    settings: dict = dataclasses.field(default_factory=dict)
-    output: str = None
-    advice: dict = None  # The members that change when the user follows the advice.
-
-    def file(self, box, name):
-        writer = {"host": box.folder / name, "outputPattern": "out", "template": self.template}
-        destination = "File Writer", "FileDispatcher", writer | self.writer
-        file = box.channel(name, None, destination, self.step, self.settings)
-        if self.data_type:
-            channel = ET.parse(file)
-            set_data_type(channel.find(SOURCE + "transformer"), self.data_type)
-            channel.write(file)
-        return file
-
-
-def hl7(code, step, template="${message.encodedData}", **members):
-    return Case(code, step, template, **{"message": PATIENT, "data_type": "HL7V2"} | members)
-
-
-def value(expression):
-    return f"$c('v', {expression});"
-
-
-def written(box, name):
-    files = filter(pathlib.Path.is_file, (box.folder / name).rglob("*"))
-    return "".join(sorted(file.read_bytes().decode() for file in files))
 
 
 def play(box, cases):
@@ -92,140 +40,11 @@ def play(box, cases):
     expect(wrong, [])
 
 
-SEX = "msg.PID['PID.2']['PID.2.1'] = '' + (%s);"
-LOOKUP = "{M: 'male'}[msg.PID['PID.8']['PID.8.1'].toString()]"
-FAMILY = "msg.PID['PID.5']['PID.5.1'].toString()"
-NO_STEP = {SOURCE + "transformer//enabled": "false"}
-DAMAGE = [
-    hl7(
-        "undefined-in-output",
-        SEX % LOOKUP,
-        output=PATIENT.replace("1||7", "1|undefined|7"),
-        advice={"step": SEX % (LOOKUP + " || ''"), "output": PATIENT},
-    ),
-    hl7("undefined-in-output", SEX % "parseInt('')"),
-    hl7("undefined-in-output", SEX % "null"),
-    Case(
-        "undefined-in-output",
-        value("'' + {a: 1}"),
-        "${v}",
-        advice={"step": value("JSON.stringify({a: 1})"), "output": '{"a":1}'},
-    ),
-    Case("undefined-in-output", value("'' + new Date('x')"), "${v}"),
-    Case("undefined-in-output", value("'' + msg.id"), writer={"outputPattern": "${v}.txt"}),
-    Case("undefined-in-output", value("'' + JSON.parse(msg).a"), MSH + "PID|${v}|", '{"a":null}'),
-    Case(
-        "odd-file-name",
-        value("''"),
-        writer={"outputPattern": "${v}.xml"},
-        advice={"step": value("'' || 'unknown'")},
-    ),
-    Case(
-        "odd-file-name",
-        value("'26/0042'"),
-        writer={"outputPattern": "${v}.xml"},
-        advice={"step": value("'26/0042'.replace('/', '-')")},
-    ),
-    Case(None, value("'26/0042'"), writer={"outputPattern": "${v}/report.xml"}),
-    Case(None, value("'26/0042.xml'"), writer={"outputPattern": "${v}"}),
-    Case(None, value("''"), writer={"outputPattern": "${v}${UUID}.xml"}),
-    Case(None, writer={"outputPattern": "${date.get('yyyy/MM')}-${UUID}.xml"}),
-    Case(
-        "malformed-json",
-        value("msg"),
-        '{"name": "${v}"}',
-        'Ann "Annie"',
-        advice={
-            "step": value("JSON.stringify({name: String(msg)})"),
-            "template": "${v}",
-            "output": r'{"name":"Ann \"Annie\""}',
-        },
-    ),
-    Case("malformed-json", """msg = '{"a": "' + msg + '"}';""", message="a\\b\\c"),
-    Case(
-        "malformed-xml",
-        value("msg"),
-        "<name>${v}</name>",
-        "A & B",
-        advice={"step": value("XmlUtil.encode(msg)"), "output": "<name>A &amp; B</name>"},
-    ),
-    Case(
-        "broken-segment",
-        value("msg"),
-        MSH + "NTE|${v}",
-        "no\ngrowth",
-        advice={
-            "step": value(r"String(msg).replace(/\n/g, '\\.br\\')"),
-            "output": MSH[:-1] + "\nNTE|no\\.br\\growth",
-        },
-    ),
-    hl7("broken-segment", "1;", message=MSH + "NTE|1||not\nhemolyzed\r"),
-    hl7("broken-segment", "1;", settings=NO_STEP, message=MSH + "NTE|1||not\nhemolyzed\r"),
-    hl7(None, "1;", settings=NO_STEP, message=MSH + "NTE|1||not\rhemolyzed\r"),
-    hl7(
-        "xml-in-value",
-        value("msg['PID']['PID.3']['PID.3.1'].toString()"),
-        "id=${v}",
-        advice={"step": value("msg['PID']['PID.3'][0]['PID.3.1'].toString()"), "output": "id=7"},
-    ),
-    hl7(
-        "xml-in-value",
-        value("msg.PID['PID.3']['PID.3.1'].toString()"),
-        "id=${v}",
-        message=MSH + "PID|1||^a~8\r",
-    ),
-    Case("undefined-in-output", "msg = 'n=' + parseInt('');", message="QUJD" * 20 + "NaN"),
-    hl7("xml-in-value", SEX % "msg.PID['PID.3'][0]"),
-    hl7(
-        "field-as-xml",
-        value("msg['PID']['PID.8'].toString()"),
-        "sex=${v}",
-        advice={"step": value("msg['PID']['PID.8']['PID.8.1'].toString()"), "output": "sex=F"},
-    ),
-    hl7(
-        "hl7-escape",
-        value(FAMILY),
-        "${v}",
-        advice={"step": value(FAMILY + r".replace(/\\T\\/g, '&')"), "output": "Doe & Son"},
-    ),
-]
-NO_DAMAGE = [
-    Case(
-        None,
-        "msg = msg + ' ';",
-        message='<!DOCTYPE a [<!ENTITY e "%s">]><a b="%s"/>' % ("x" * 4000, "&e;" * 50_000),
-    ),
-    hl7(None, SEX % "'x'", message=PATIENT + "NTE|undefined|NaN|null|<PID.3.1>a</PID.3.1>\r"),
-    Case(None, value("msg") + "msg = 'gone';", "Note: ${v}", "an undefined mass"),
-    Case(None, "msg = msg.toLowerCase();", message="UNDEFINED"),
-    Case(None, "msg = msg.replace('a', 'b');", message='{"a": "broken}'),
-    Case(None, "msg = msg.replace('x', 'b');", message="<a>x & y</a>"),
-    Case(None, value("msg"), '{"status": "undefined", "v": "${v}"}'),
-    Case(None, value("msg"), '{"v": "${v}"},\n'),
-    Case(None, value("msg"), "<p>${v}<br>&nbsp;</p>"),
-    Case(None, value("msg"), "<START>${v}<END>"),
-    Case(None, value("Array(30).join('QUJD') + '/NaN/' + 'xNaN9'"), "${v}"),
-    hl7(None, value("msg.toString()"), "${v}"),
-    hl7(None, value("JSON.stringify({pid: msg.PID.toString()})"), "${v}"),
-]
-
-
-@check
-def the_output_is_checked_once_for_what_the_channel_has_damaged(box):
-    play(box, DAMAGE + NO_DAMAGE)
-
-
 @check
 def one_defect_does_not_hide_another(box):
     box.serve(hl7(None, value("msg.PID['PID.5'].toString()"), "name=${v}").file(box, "c"))
     box.send("c", PATIENT.encode())
     expect(codes_of(box, "c"), [["field-as-xml", "hl7-escape"]])
-
-
-@check
-def a_queue_finds_the_same_damage(box):
-    cases = DAMAGE + NO_DAMAGE
-    play(box, [dataclasses.replace(c, writer=c.writer | QUEUED, advice=None) for c in cases])
 
 
 def batch(script):
@@ -243,16 +62,6 @@ def inputs_and_templates_have_codes(box):
             Case("empty-message", template="x", message=""),
             Case("unclosed-quote", message='5,"Bud\n', data_type="DELIMITED"),
             hl7("ambiguous-msh", "1;", message="MSH|||A\r"),
-            Case("repeated-json-key", message='{"a":1,"a":2}', data_type="JSON"),
-            Case(
-                "rounded-number",
-                message='{"a":12345678901234567891}',
-                data_type="JSON",
-                advice={
-                    "message": '{"a":"12345678901234567891"}',
-                    "output": '{"a":"12345678901234567891"}',
-                },
-            ),
             Case(
                 "unread-batch",
                 message="a\n\nb",
@@ -260,14 +69,7 @@ def inputs_and_templates_have_codes(box):
                 output="a",
                 advice={"settings": batch(skips_blanks), "output": "ab"},
             ),
-            Case(
-                "unset-variable",
-                value("'7'"),
-                "id=${w}",
-                advice={"template": "id=${v}$!{w}", "output": "id=7"},
-            ),
             Case("invalid-template-text", template="US$x["),
-            Case("empty-content", template="$!{v}"),
             Case("attachment-token", template="${ATTACH:x}"),
             Case(
                 "replaced-characters",
@@ -303,7 +105,6 @@ def inputs_and_templates_have_codes(box):
 def scripts_have_codes(box):
     divide = """var db = DatabaseConnectionFactory.createDatabaseConnection('org.sqlite.JDBC', 'jdbc:sqlite::memory:');
         var rows = db.executeCachedQuery('select 7 / ?', [%s]); rows.next(); msg = rows.getString(1);"""
-    add_field = "msg.ZPI.appendChild(<ZPI.{0}><ZPI.{0}.1>{0}</ZPI.{0}.1></ZPI.{0}>);".format
     table = FUNCTIONS + "Mapping.inbound = Mapping.hl7('MSH PID');"
     csv = FUNCTIONS + "var csv = Mapping.csv({header: true, names: []});"
     play(
@@ -333,12 +134,6 @@ def scripts_have_codes(box):
             Case(
                 None,
                 "try { DatabaseConnectionFactory.createDatabaseConnection('no.such.Driver', 'jdbc:none'); } catch (e) {}",
-            ),
-            hl7(
-                "descending-fields",
-                add_field(3) + add_field(2),
-                message=MSH + "ZPI|1\r",
-                advice={"step": add_field(2) + add_field(3), "output": MSH + "ZPI|1|2|3\r"},
             ),
             Case("unconverted-value", FUNCTIONS + "Mapping.flag('perhaps');"),
             hl7(
@@ -503,16 +298,18 @@ def a_late_rejection_outlasts_a_regenerated_template(box):
 
 
 @check
-def a_level_applies_when_deployed_and_warnings_as_errors_covers_no_new_code(box):
+def a_level_applies_when_deployed(box):
     cases = {
         "template": Case("malformed-json", value("msg"), '{"a": ${v}}'),
         "step": Case("undefined-in-output", "msg = msg + msg.nothing;"),
     }
     files = [case.file(box, name) for name, case in cases.items()]
     box.run("import", *files)
-    box.run("settings", "--set", "warningsAsErrors=true")
-    box.serve(*files)
     for name, case in cases.items():
+        set_level(box, case.code, "warn", "--channel", name)
+    box.serve()
+    for name, case in cases.items():
+        box.run("deploy", "--channel", name)
         box.send(name, b"X")
         for level, content in ("fail", b"Y"), ("off", b"Z"):
             set_level(box, case.code, level, "--channel", name)
@@ -534,7 +331,9 @@ def the_preview_of_a_document_names_the_form_that_works(box):
         settings = {"host": box.folder, "outputPattern": "a.pdf", "template": template}
         file = box.channel(name, None, ("Document Writer", "DocumentDispatcher", settings))
         box.run("import", file)
-        return box.run("preview", "--channel", name, *box.files(["A & B"])).stderr.decode()
+        return box.run(
+            "preview", "--channel", name, *box.files(["A &amp; B & C"]), code=None
+        ).stderr.decode()
 
     for index, text in enumerate(("<html><p>%s</p></html>", "Result: %s")):
         said = preview(f"plain{index}", text % "${message.encodedData}")
@@ -622,7 +421,7 @@ def the_preview_prints_each_finding_once_with_its_connector(box):
     full = MSH + "EVN||2020\rPID|1||7||Doe\rPV1||I\r"
     cases = [
         Case("unset-variable", template="${w}"),
-        DAMAGE[-2],
+        hl7("field-as-xml", value("msg['PID']['PID.8'].toString()"), "sex=${v}"),
         hl7("hl7-required", "delete msg.PV1;", message=full),
         hl7("hl7-segment-order", "msg.appendChild(msg.EVN[0].copy());", message=full),
         hl7("hl7-value-format", "msg.PID['PID.7']['PID.7.1'] = '1.2.1944';", message=full),

@@ -250,7 +250,6 @@ CASES = {
     # Templates
     "empty-template": changed(TEMPLATE, "", CONTENT),
     "invalid-template": changed(TEMPLATE, "#if(true)" + CONTENT, f"#if(true){CONTENT}#end"),
-    "literal-dollar": changed(TEMPLATE, "$word", "#[[$word]]#", "$word$word"),
     "unknown-message-property": changed(TEMPLATE, "${message.id}", "${message.messageId}", "12"),
     "undefined-map-variable": Case(LISTENER | {TEMPLATE: "${ward}"}, {SCRIPT: "$c('ward', msg);"}),
     "unsupported-in-template": Case(

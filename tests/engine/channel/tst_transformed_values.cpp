@@ -106,19 +106,15 @@ private Q_SLOTS:
         };
         const QByteArray pid = "PID|1||1||a^b||19700101|F";
         const QByteArray nte = "NTE|1||n\r";
-        const auto noSegment = [](int line) -> QByteArray {
-            return "<Script: Line " + QByteArray::number(line)
-                + " of the HL7 message is not a segment. A value may contain a line break.>";
-        };
         // These follow OIE's results for the seeds of tests/tools/generated_steps.
         row("component as the last field, seed 1942", "p['PID.8'] = p['PID.3']['PID.3.1']",
             "PID|1||1||a^b||19700101|1\r" + nte);
         row("field as a segment, seed 1413", "p['PID.5'].setName('ZPI')",
-            "PID|1||1||ZPI|a^b\r||||||19700101|F\r" + nte + noSegment(3));
+            "PID|1||1||ZPI|a^b\r||||||19700101|F\r" + nte);
         row("segment after a field, seed 800", "p[0].appendChild(createSegment('ZPI'))",
             pid + "|ZPI\r\r" + nte);
         row("field after the last segment, seed 722", "msg.appendChild(p['PID.5'])",
-            pid + '\r' + nte + "|a^b|" + noSegment(4));
+            pid + '\r' + nte + "|a^b|");
         // Here OIE moves the later values, or joins the next segment to the field.
         row("component as a field", "p['PID.5'] = p['PID.5']['PID.5.1']",
             "PID|1||1||a||19700101|F\r" + nte);
@@ -132,7 +128,7 @@ private Q_SLOTS:
         row("subcomponent as a component", "p['PID.5']['PID.5.2'] = <PID.5.2.1>c</PID.5.2.1>",
             "PID|1||1||a^c||19700101|F\r" + nte);
         row("field between segments", "msg.insertChildAfter(p[0], <PID.9>x</PID.9>)",
-            pid + "\rx\r" + nte + noSegment(3));
+            pid + "\rx\r" + nte);
     }
     void hl7ElementsAtTheWrongLevel()
     {
@@ -194,23 +190,29 @@ private Q_SLOTS:
             QCOMPARE(transformed(u"HL7V2"_s, content, "msg.toString()"), content);
     }
 
-    void roundedJsonNumbersAreReported()
+    void jsonNumbersKeepTheirDigitsOrAreReported()
     {
         const auto json = [this](const QByteArray &content, const QByteArray &step = "1") {
             return transformed(u"JSON"_s, content, step);
         };
+        for (const QByteArray content :
+             {"[12345678901234567891]", "[-0.12345678901234567891]", "[1.23456789012345678901e30]",
+              "[1.50,1E3,0e0,-0,1e-400,0.00000010,9007199254740992,0.30000000000000004,true]",
+              R"(["12345678901234567891"])", R"({"a":[{"v":1.0},{"v":1}],"b":{"v":1.00}})"})
+            QCOMPARE(json(content), content);
+        QCOMPARE(json("[1,12345678901234567891]", "msg.pop()"), "[1]");
+        QCOMPARE(json("[1.0,1]", "msg.shift()"), "[1]");
+        QCOMPARE(json(R"({"a":1.50,"b":2.0})", "msg.a++; msg.c = 2"), R"({"a":2.5,"b":2.0,"c":2})");
+        QCOMPARE(transformed(u"RAW"_s, "x", "1", u"JSON"_s, "[9007199254740993]"),
+                 "[9007199254740993]");
+
         const QByteArray warning =
             "<Script: A JSON number has changed, because a script cannot hold it exactly.>";
-        QCOMPARE(json("[12345678901234567891]"), "[12345678901234567000]" + warning);
-        QCOMPARE(json("[-0.12345678901234567891]"), "[-0.12345678901234568]" + warning);
-        QCOMPARE(json("[1.23456789012345678901e30]"), "[1.2345678901234568e+30]" + warning);
         QCOMPARE(json("[1e400]"), "[null]" + warning);
-        QCOMPARE(json("[1.50,1E3,0e0,9007199254740992,0.30000000000000004,true,false]"),
-                 "[1.5,1000,0,9007199254740992,0.30000000000000004,true,false]");
-        QCOMPARE(json(R"(["12345678901234567891"])"), R"(["12345678901234567891"])");
-        QCOMPARE(json("[1,12345678901234567891]", "msg.pop()"), "[1]");
-        QCOMPARE(transformed(u"RAW"_s, "x", "1", u"JSON"_s, "[9007199254740993]"),
-                 "[9007199254740992]" + warning);
+        QCOMPARE(json("[12345678901234567891]", "msg[0] += ''"),
+                 R"(["12345678901234567000"])" + warning);
+        QCOMPARE(json("[12345678901234567891,12345678901234567892]", "msg.shift()"),
+                 "[12345678901234567000]" + warning);
     }
 
     void repeatedJsonKeysAreReported()

@@ -328,8 +328,8 @@ void TestChannelCheck::finds_data()
     row("a lookbehind of varying length", replacing("'(?<=a.{0,3})\\\\('"), {}, "");
     row("an invalid pattern", replacing("'a' + '\\('"), {"Warning invalid-regex 0 Transformer 1:0"},
         "the regular expression cannot be used: ')' is missing");
-    row("a word with a dollar sign", destinationSetting(0, "properties/template", "$ref $ref"),
-        {"Warning literal-dollar 1 Properties template:0"}, "Write #[[$ref]]#");
+    row("a word with a dollar sign", destinationSetting(0, "properties/template", "$ref $ref"), {},
+        "");
     row("words that are set or escaped",
         destinationSetting(0, "properties/template", "$mrn $UUID $remoteAddress #[[$ref]]#"), {},
         "");
@@ -822,7 +822,7 @@ void TestChannelCheck::goldenChannelsRaiseNoFalseAlarm()
                        QDir::Files, QDirIterator::Subdirectories);
     const QByteArray expectedFailures = fileText(
         QStringLiteral(MILLRACE_TEST_DATA "/cases/expected_failures.txt"));
-    QStringList alarms, literalWords, missingKeys, comparedPatterns, emptySettings;
+    QStringList alarms, missingKeys, comparedPatterns, emptySettings;
     int count = 0;
     while (files.hasNext()) {
         QByteArray xml = fileText(files.next());
@@ -839,10 +839,6 @@ void TestChannelCheck::goldenChannelsRaiseNoFalseAlarm()
         const std::vector<ChannelProblem> problems = check(*config);
         m_engine->channels().removeChannel(config->id).waitForFinished();
         for (const ChannelProblem &problem : problems) {
-            if (problem.is("literal-dollar"_code)) {
-                literalWords << problem.text().section(u' ', 0, 0);
-                continue;
-            }
             if (problem.is("missing-configuration-key"_code)) {
                 missingKeys << problem.text().section(u'"', 1, 1);
                 continue;
@@ -895,8 +891,6 @@ void TestChannelCheck::goldenChannelsRaiseNoFalseAlarm()
     QVERIFY2(alarms.isEmpty(), qPrintable(alarms.join(QLatin1Char('\n'))));
     QCOMPARE(missingKeys, QStringList{u"nokey"_s}); // script_maps reads it on purpose.
     QCOMPARE(emptySettings, QStringList{u"no_recipient"_s}); // It fails on purpose.
-    literalWords.sort(); // OIE sent these as text in template_vars.
-    QCOMPARE(literalWords.join(u' '), u"$nope $str-x $str_y $strx"_s);
 }
 
 void TestChannelCheck::warnsAboutWhatOieLacks_data()

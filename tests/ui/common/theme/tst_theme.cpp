@@ -16,6 +16,7 @@
 #include <QDir>
 #include <QFontInfo>
 #include <QFontMetrics>
+#include <QHelpEvent>
 #include <QImage>
 #include <QLineEdit>
 #include <QMenu>
@@ -28,7 +29,9 @@
 #include <QSvgRenderer>
 #include <QTableWidget>
 #include <QTest>
+#include <QTextDocumentFragment>
 #include <QToolButton>
+#include <QToolTip>
 #include <QWheelEvent>
 
 namespace tst_theme {
@@ -47,6 +50,7 @@ private Q_SLOTS:
     void textIsReadable_data();
     void textIsReadable();
     void controlsCanBeSeen();
+    void theToolTipOfACellIsPlainText();
     void theWheelLeavesUnfocusedControlsAlone();
     void theMainCommandOfAToolRowKeepsItsTextLongest();
     void fieldsHaveTheirFrame_data();
@@ -353,6 +357,22 @@ void tst_Theme::theMainCommandOfAToolRowKeepsItsTextLongest()
     row->resize(row->sizeHint() - QSize(1, 0));
     page.show();
     QVERIFY(hasText("tool.new") && hasText("tool.edit") && !hasText("tool.remove"));
+}
+
+void tst_Theme::theToolTipOfACellIsPlainText()
+{
+    const Style style;
+    const QString name = u"<h1>Big</h1> & Son"_s;
+    QTableWidget table(1, 1);
+    table.setItem(0, 0, new QTableWidgetItem);
+    table.item(0, 0)->setToolTip(name);
+    table.show();
+
+    const QPoint inCell = table.visualItemRect(table.item(0, 0)).center();
+    QHelpEvent hover(QEvent::ToolTip, inCell, table.viewport()->mapToGlobal(inCell));
+    QApplication::sendEvent(table.viewport(), &hover);
+    QCOMPARE(QTextDocumentFragment::fromHtml(QToolTip::text()).toPlainText(), name);
+    QToolTip::hideText();
 }
 
 MILLRACE_GUI_TEST(tst_Theme)

@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/channel/warnings/channel_wording.h"
+
+#include "engine/channel/compiled_channel.h"
+#include "engine/channel/validation/channel_scripts.h"
+#include "engine/script/analysis/script_tokens.h"
+
+#include <algorithm>
+#include <mutex>
+
+namespace millrace {
+
+namespace {
+
+// Finds the 'undefined' of `typeof x != 'undefined'` and of `text.replace('undefined', '')`.
+bool isOnlySearchedFor(const ScriptTokens &tokens, size_t at)
+{
+    constexpr QByteArrayView comparisons = "== != === !==";
+    constexpr QByteArrayView searches = "equals equalsIgnoreCase indexOf lastIndexOf includes "
+                                        "contains startsWith endsWith replace replaceAll split";
+    const bool isRegex = tokens[at].text.startsWith('/');
+    const bool isCompared = tokens[at - 1].isOneOf(comparisons) || tokens.is(at - 1, "case")
+        || tokens[at + 1].isOneOf(comparisons);
+    return isRegex || isCompared || (tokens.is(at - 1, "(") && tokens[at - 2].isOneOf(searches));
+}
+
+QByteArrayList literalsOfScript(const QByteArray &script)
+{
+    const ScriptTokens tokens(script);
+    QByteArrayList literals;
+    for (size_t at = 1; at < tokens.size(); ++at) {
+        const ScriptToken &token = tokens[at];
+        if (token.kind != e4x::TokenKind::String || isOnlySearchedFor(tokens, at))
+            continue;
+
+        if (token.isQuoted()) {
+            size_t next = at;
+            literals += token.content().toByteArray();
+            const std::optional<QString> value = tokens.joinedText(next);
+            if (value && token.content().contains('\\'))
+                literals += value->toUtf8();
+            continue;
+        }
+
+        // A template or XML literal goes on between its expressions, up to the next other token.
+        size_t next = at + 1;
+        while (tokens[next].opensEmbedded)
+            next = tokens.skip(next);
+        const char *end = next < tokens.size() ? tokens[next].text.data() : script.constEnd();
+        literals += QByteArrayView(token.text.data(), end).toByteArray();
+    }
+    return literals;
+}
+
+} // namespace
+
+struct ChannelWording::Texts
+{
+    QByteArrayList scripts;
+    std::once_flag isAnalyzed;
+    OwnWording own; // Apart from its templates, this is filled in on first use.
+};
+
+ChannelWording::ChannelWording(const ChannelConfig &config, const ChannelServices &services)
+    : m_texts(std::make_shared<Texts>())
+{
+    m_texts->scripts << services.globalScripts.preprocessing.toUtf8()
+                     << services.globalScripts.deploy.toUtf8();
+    for (const CodeTemplate &each : services.codeTemplates)
+        m_texts->scripts += each.code;
+    for (const ChannelScript &script :
+         scriptsOfChannel(config, services.connectors, services.scriptLimits.access))
+        m_texts->scripts += script.text.value_or(QByteArray());
+
+    m_texts->own.templates += config.source.transformer.outboundTemplate;
+    for (const ConnectorConfig &destination : config.destinations)
+        m_texts->own.templates += destination.transformer.outboundTemplate;
+}
+
+OwnWording ChannelWording::own() const
+{
+    if (!m_texts)
+        return {};
+
+    std::call_once(m_texts->isAnalyzed, [this] {
+        const Budget::Suspension suspension; // It is done for all messages of the channel.
+        for (const QByteArray &script : std::as_const(m_texts->scripts))
+            m_texts->own.literals += literalsOfScript(script);
+        m_texts->own.literals.removeIf([](const QByteArray &each) { return each.size() < 2; });
+        m_texts->own.copiesMarkup = mentions(u"toXMLString"_s) || mentions(u"xsl:copy"_s);
+    });
+    return m_texts->own;
+}
+
+bool ChannelWording::mentions(const QString &name) const
+{
+    const auto hasName = [bytes = name.toUtf8()](const QByteArray &script) {
+        return script.contains(bytes);
+    };
+    return m_texts && std::ranges::any_of(std::as_const(m_texts->scripts), hasName);
+}
+
+} // namespace millrace

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "engine/datatype/output_check.h"
+
+#include <memory>
+
+namespace millrace {
+
+struct ChannelConfig;
+struct ChannelServices;
+
+/// The texts in a channel's scripts, code templates and outbound templates. A word such as
+/// "undefined" that is among them is no damage. The scripts are analyzed on first use, which most
+/// channels never need. Thread-safe; cannot fail.
+class ChannelWording
+{
+public:
+    ChannelWording() = default; ///< Has no texts.
+    /// Reads the files of External Scripts.
+    ChannelWording(const ChannelConfig &config, const ChannelServices &services);
+
+    /// Returns what the channel may write by itself.
+    OwnWording own() const;
+    /// Returns whether a script has `name` anywhere.
+    bool mentions(const QString &name) const;
+
+private:
+    struct Texts;
+    std::shared_ptr<Texts> m_texts;
+};
+
+} // namespace millrace

@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/channel/warnings/known_damage.h"
+
+#include "engine/base/literals.h"
+#include "engine/channel/warnings/channel_wording.h"
+#include "engine/channel/warnings/message_warnings.h"
+#include "engine/datatype/json/json_numbers.h"
+#include "engine/model/message/run_record.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+
+namespace millrace {
+
+namespace {
+
+bool hasOneOf(const QByteArray &text, const QByteArrayList &parts)
+{
+    return std::ranges::any_of(parts, [&](const QByteArray &part) { return text.contains(part); });
+}
+
+void addKnownDamage(ConnectorMessage &message, KnownDamage damage)
+{
+    if (std::ranges::count(runOf(message).knownDamage, damage) == 0)
+        editRun(message).knownDamage.push_back(std::move(damage));
+}
+
+// The two sides of a line break that does not end a segment.
+struct CutValue
+{
+    QByteArray before;
+    QByteArray lineBreak;
+    QByteArray after;
+};
+
+// A break like those between the segments may be converted with them. That changes nothing.
+KnownDamage damageOfCut(const Diagnostic &warning, const CutValue &cut,
+                        const QByteArray &segmentEnd)
+{
+    static const QRegularExpression piece(uR"([^|^~&\\<>"\s]+)"_s);
+    const auto piecesOf = [](const QByteArray &text) {
+        QByteArrayList pieces;
+        for (const QRegularExpressionMatch &match : piece.globalMatch(QString::fromLatin1(text)))
+            pieces += match.captured().toLatin1();
+        return pieces;
+    };
+
+    KnownDamage damage{warning};
+    const QByteArray field = cut.before.sliced(cut.before.lastIndexOf('|') + 1);
+    for (const QByteArrayList &pieces : {piecesOf(field), piecesOf(cut.after)}) {
+        const auto longest = std::ranges::max_element(pieces, {}, &QByteArray::size);
+        if (longest != pieces.end())
+            damage.signs += *longest;
+    }
+
+    const QByteArray start = cut.after.trimmed().split('|').first();
+    const QByteArrayList breaks = cut.lineBreak == segmentEnd ? QByteArrayList{"\r", "\n", "\r\n"}
+                                                              : QByteArrayList{cut.lineBreak};
+    for (const QByteArray &each : breaks)
+        damage.intactForms += QByteArray(field + each + cut.after.first(cut.after.indexOf(start))
+                                         + start);
+    return damage;
+}
+
+} // namespace
+
+void noteOutsideText(ConnectorMessage &message, const QByteArray &text)
+{
+    for (const QByteArray &mark : suspectMarksIn(text)) {
+        if (!runOf(message).outsideMarks.contains(mark))
+            editRun(message).outsideMarks += mark;
+    }
+}
+
+void noteDamage(ConnectorMessage &message, const Diagnostic &warning, const QByteArrayList &signs)
+{
+    if (signs.isEmpty())
+        return;
+
+    addKnownDamage(message, {warning, signs});
+    const bool hasContent = message.sent || message.deferredSent;
+    if (message.isSource() || (hasContent && message.encoded))
+        message.addWarning(scriptWarning(warning));
+}
+
+void noteCutValues(ConnectorMessage &message, const QByteArray &content)
+{
+    constexpr int maxCuts = 50;
+    static const QRegularExpression linePattern(uR"(([^\r\n]*)(\r\n|\r|\n|$))"_s);
+    static const QRegularExpression segmentStart(uR"(^\x0b?([A-Z][A-Z\d]{2})([^\w\s]|$))"_s);
+    static const QRegularExpression visible(uR"([^\x00- ])"_s);
+
+    CutValue cut;
+    QByteArray segmentEnd;
+    QString segment;
+    int number = 0;
+    int cuts = 0;
+    for (const QRegularExpressionMatch &match :
+         linePattern.globalMatch(QString::fromLatin1(content))) {
+        const QString line = match.captured(1);
+        const QByteArray lineBreak = match.captured(2).toLatin1();
+        ++number;
+        if (!line.contains(visible)) {
+            cut.lineBreak += line.toLatin1() + lineBreak;
+            continue;
+        }
+
+        if (const QRegularExpressionMatch start = segmentStart.match(line); start.hasMatch()) {
+            segment = start.captured(1);
+        } else if (!segment.isEmpty() && cuts++ < maxCuts) {
+            cut.after = line.toLatin1();
+            const Diagnostic warning = diagnostic("broken-segment/received"_code,
+                                                  {QString::number(number), segment});
+            addKnownDamage(message, damageOfCut(warning, cut, segmentEnd));
+        }
+
+        cut = {line.toLatin1(), lineBreak, {}};
+        if (segmentEnd.isEmpty())
+            segmentEnd = lineBreak;
+    }
+}
+
+Diagnostics knownDamageIn(const QByteArray &output, const ConnectorMessage &message)
+{
+    Diagnostics found;
+    for (const KnownDamage &damage : runOf(message).knownDamage) {
+        const bool hasSign = damage.warning.is("rounded-number"_code)
+            ? !numbersIn(output, damage.signs).isEmpty()
+            : hasOneOf(output, damage.signs);
+        if (hasSign && !hasOneOf(output, damage.intactForms))
+            found += damage.warning;
+    }
+    return found;
+}
+
+Diagnostics cutValuesRead(const QByteArray &payload, const ConnectorMessage &message,
+                          const ChannelWording &wording)
+{
+    Diagnostics found;
+    for (const KnownDamage &damage : runOf(message).knownDamage) {
+        const bool isRead = damage.warning.is("broken-segment/received"_code)
+            && wording.mentions(damage.warning.arguments.last());
+        if (isRead && !hasOneOf(payload, damage.intactForms))
+            found += damage.warning;
+    }
+    return found;
+}
+
+} // namespace millrace

@@ -1,0 +1,432 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Checks that a value reaches the receiver as it was meant, or that its destination fails."""
+import copy
+import dataclasses
+import http.server
+import json
+import pathlib
+import sqlite3
+import sys
+import threading
+import xml.etree.ElementTree as ET
+
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "support"))
+from file_cases import MSH, NO_STEP, PATIENT, Case, hl7, value, written
+from harness import DESTINATION, QUEUED, apply_settings, check, expect, main
+from session import Session
+
+
+def fails(code, *arguments, **members):
+    """Returns a channel whose message must not arrive."""
+    return Case(code, *arguments, output="", **members)
+
+
+def keeps(output, *arguments, **members):
+    """Returns a channel that is right as it is written, and resembles one that is not."""
+    return Case(None, *arguments, output=output, **members)
+
+
+def mends(output, *arguments, **members):
+    """Returns a channel whose damage has exactly one right result."""
+    return Case(None, *arguments, output=output, is_mended=True, **members)
+
+
+def in_hl7(case):
+    message = PATIENT if case.message == Case.message else case.message
+    return dataclasses.replace(case, data_type="HL7V2", message=message)
+
+
+def in_json(case):
+    return dataclasses.replace(case, data_type="JSON")
+
+
+def named(pattern):
+    return {"writer": {"outputPattern": pattern}}
+
+
+MSG = value("msg")
+NULL = value("null")
+ENCODED = "${message.encodedData}"
+SOMETIMES = "if (msg == 'b') $c('v', 1);"
+PLACEHOLDERS = [
+    fails("unset-variable", SOMETIMES, "dose=${v}"),
+    fails("unset-variable", SOMETIMES, "dose=$v"),
+    fails("unset-variable", "1;", "#set($x = $v)dose=${x}"),
+    fails("unset-variable", "1;", "id=$message.typo"),
+    fails("unset-variable", value("{a: 1}"), "dose=${v.b}"),
+    fails("unset-variable", SOMETIMES, **named("$v")),
+    fails("unset-variable", NULL, **named("${v}.txt")),
+    fails("unset-variable", "msg = replacer.replaceValues('dose=${w}');"),
+    keeps("a", "logger.debug(replacer.replaceValues('${w}'));"),
+    keeps("dose=", SOMETIMES, "dose=$!{v}"),
+    keeps('{"$ref": "a"} $el.hide()', MSG, '{"$ref": "${v}"} $el.hide()'),
+    keeps("${v} ${ v }", "1;", "#[[${v} ${ v }]]#"),
+    keeps("none", "1;", '#if("$v" == "x")x#{else}none#end'),
+    keeps("${v}", message="${v}"),
+    keeps("US$x[", template="US$x["),
+    mends("dose=", NULL, "dose=${v}"),
+    mends("dose=", value("{a: null}"), "dose=${v.a}"),
+    mends("<a></a>", NULL, "<a>${XmlUtil.encode($v)}</a>"),
+    fails("empty-content", template="$!{v}"),
+    fails("empty-content", "msg = '';"),
+    keeps("", SOMETIMES, "#if($v)b#end"),
+    fails("odd-file-name", value("''"), **named("${v}.xml")),
+    fails("odd-file-name", MSG, message="26/0042", **named("${v}.xml")),
+    keeps("a", value("'2026/' + msg"), **named("${v}.xml")),
+    keeps("26/0042", MSG, message="26/0042", **named("${v}/report.xml")),
+    keeps("26/0042.xml", MSG, message="26/0042.xml", **named("${v}")),
+    keeps("a", value("''"), **named("${v}${UUID}.xml")),
+    keeps("a", **named("${date.get('yyyy/MM')}-${UUID}.xml")),
+]
+
+SET = "msg.PID['PID.2']['PID.2.1'] = %s;"
+LOOKUP = "{M: 'male'}[msg.PID['PID.8']['PID.8.1'].toString()]"
+FAMILY = "msg.PID['PID.5']['PID.5.1'].toString()"
+MASS = "an undefined mass"
+WORD = "undefined-in-output"
+WORDS = [
+    in_hl7(mends(PATIENT, SET % LOOKUP)),
+    in_hl7(mends(PATIENT, SET % "null")),
+    in_hl7(fails(WORD, SET % ("'' + " + LOOKUP))),
+    in_hl7(fails(WORD, "if (typeof x == 'undefined') " + SET % "'' + msg.x[0]")),
+    in_hl7(fails(WORD, "logger.debug('x is undefined');" + SET % "'' + msg.x[0]")),
+    in_hl7(fails(WORD, SET % "parseInt('')")),
+    in_hl7(fails(WORD, SET % "'' + null")),
+    in_hl7(fails(WORD, SET % "{}")),
+    fails(WORD, value("'' + new Date('x')"), "${v}"),
+    fails(WORD, value("'' + msg.id"), **named("${v}.txt")),
+    fails(WORD, value("'' + JSON.parse(msg).a"), MSH + "PID|${v}|", '{"a":null}'),
+    fails(WORD, "msg = 'n=' + parseInt('');", message="QUJD" * 20 + "NaN"),
+    keeps("Note: " + MASS, MSG + "msg = 'gone';", "Note: ${v}", MASS),
+    keeps("undefined", "msg = msg.toLowerCase();", message="UNDEFINED"),
+    keeps(MASS, f"msg = '{MASS}';"),
+    keeps("undefined", "msg = {b: 'x'}[msg] || 'undefined';"),
+    keeps("<a>undefined</a>", "msg = <a>undefined</a>.toXMLString();"),
+    keeps("a undefined", MSG, "${v} undefined"),
+    keeps(
+        MASS,
+        "msg = new java.lang.String(FileUtil.decode(msg));",
+        message="YW4gdW5kZWZpbmVkIG1hc3M=",
+    ),
+    keeps("a", "msg = 'x' + msg.id;", "a"),
+    keeps("a|null|b", "msg = 'a|' + null + '|b';"),
+    keeps(
+        "QUJD" * 29 + "/NaN/xNaN9", value("Array(30).join('QUJD') + '/Na' + 'N/xNa' + 'N9'"), "${v}"
+    ),
+    keeps(None, "try { msg.a.b; } catch (e) { msg = e.message; }"),
+    in_hl7(fails("xml-in-value", SET % "'' + msg.PID['PID.3']['PID.3.1']")),
+    in_hl7(fails("xml-in-value", value("msg.PID['PID.3']['PID.3.1'].toString()"), "id=${v}")),
+    in_hl7(keeps("id=7", value("msg.PID['PID.3'][0]['PID.3.1'].toString()"), "id=${v}")),
+    in_hl7(fails("field-as-xml", value("msg.PID['PID.8'].toString()"), "sex=${v}")),
+    in_hl7(keeps(None, value("msg.PID['PID.8'].toXMLString()"), "<sex>${v}</sex>")),
+    in_hl7(keeps(None, value("msg.toString()"), "${v}")),
+    in_hl7(keeps(None, value("JSON.stringify({pid: msg.PID.toString()})"), "${v}")),
+    in_hl7(
+        keeps(None, SET % "'x'", message=PATIENT + "NTE|undefined|NaN|null|<PID.3.1>a</PID.3.1>\r")
+    ),
+    in_hl7(fails("hl7-escape", value(FAMILY), "${v}")),
+    in_hl7(keeps("Doe & Son", value(FAMILY + r".replace(/\\T\\/g, '&')"), "${v}")),
+]
+
+NAME = '{"n":"${v}"}'
+ELEMENT = "<n>${v}</n>"
+SYNTAX = [
+    mends(r'{"n":"Bob \"B\""}', MSG, NAME, 'Bob "B"'),
+    mends(r'{"n":"C:\\dir\nb"}', MSG, NAME, "C:\\dir\nb"),
+    mends(r'{"n":"{\"a\":\"\\n\"}"}', MSG, NAME, r'{"a":"\n"}'),
+    fails("malformed-json", MSG, NAME, 'x","admin":"true'),
+    fails("malformed-json", MSG, NAME, 'a \\"b\\"\nc'),
+    fails("malformed-json", MSG, '{"n": ${v}}', "Bob"),
+    fails("malformed-json", value("''"), '{"n": ${v}}'),
+    fails("malformed-json", """msg = '{"a": "' + msg + '"}';""", message="a\\b\\c"),
+    keeps(r'{"n":"Bob \"B\""}', MSG, NAME, r"Bob \"B\""),
+    keeps(r'{"n":"Bob \"B\""}', MSG, '{"n":"${JsonUtil.escape($v)}"}', 'Bob "B"'),
+    keeps('{"n":{"a":"b"}}', MSG, '{"n":${v}}', '{"a":"b"}'),
+    keeps('["a","b"]', value("""['a', 'b'].join('","')"""), '["${v}"]'),
+    keeps('{"n":"a",},\n{"m":"a"}\n', MSG, '{"n":"${v}",},\n{"m":"${v}"}\n'),
+    keeps('{"b": "broken}', "msg = msg.replace('a', 'b');", message='{"a": "broken}'),
+    mends("<n>A &amp; B &lt;5</n>", MSG, ELEMENT, "A & B <5"),
+    mends('<n a="5&quot;"/>', MSG, '<n a="${v}"/>', '5"'),
+    fails("malformed-xml", MSG, ELEMENT, "A &amp; B & C"),
+    fails("malformed-xml", MSG, ELEMENT, "a<br>b"),
+    fails("malformed-xml", MSG, "<p1><n>${v}</n></p1>", "x</n><admin>true</admin><n>y"),
+    fails("malformed-xml", "msg = '<n>' + msg + '</n>';", message="A & B"),
+    keeps("<n>A &amp; B</n>", MSG, ELEMENT, "A &amp; B"),
+    keeps("<n><a>1</a></n>", MSG, ELEMENT, "<a>1</a>"),
+    keeps("<l><n>a</n><n>b</n></l>", value("['a', 'b'].join('</n><n>')"), f"<l>{ELEMENT}</l>"),
+    keeps("<n><![CDATA[A & B]]></n>", MSG, "<n><![CDATA[${v}]]></n>", "A & B"),
+    keeps("<p>A & B<br>&nbsp;</p>", MSG, "<p>${v}<br>&nbsp;</p>", "A & B"),
+    keeps("<START>A & B<END>", MSG, "<START>${v}<END>", "A & B"),
+    keeps("<OFX><NAME>a</OFX>", MSG, "<OFX><NAME>${v}</OFX>"),
+    keeps("<a>b & y</a>", "msg = msg.replace('x', 'b');", message="<a>x & y</a>"),
+    keeps(
+        None,
+        "msg = msg + ' ';",
+        message='<!DOCTYPE a [<!ENTITY e "%s">]><a b="%s"/>' % ("x" * 4000, "&e;" * 50_000),
+    ),
+]
+
+LAST = "msg.PID['PID.9']['PID.9.1'] = %s;"
+NOTE = MSH + "PID|1||7\rNTE|1||not%shemolyzed\r"
+ADD = "msg.ZPI.appendChild(<ZPI.{0}><ZPI.{0}.1>{0}</ZPI.{0}.1></ZPI.{0}>);".format
+ID = value("msg.PID['PID.3']['PID.3.1'].toString()")
+BROKEN = "broken-segment"
+HL7 = [
+    in_hl7(mends(PATIENT.replace("1||7", "1|a\\F\\b|7"), SET % "'a|b'")),
+    in_hl7(mends(PATIENT.replace("1||7", "1|a\\.br\\b|7"), SET % r"'a\r\nb'")),
+    in_hl7(keeps(PATIENT.replace("1||7", "1|A^B~C&D\\F\\|7"), SET % r"'A^B~C&D\\F\\'")),
+    in_hl7(keeps(PATIENT[:-1] + "|a|b\r", LAST % "'a|b'")),
+    in_hl7(keeps(PATIENT[:-1] + "|a\rNTE|1\r", LAST % r"'a\rNTE|1'")),
+    in_hl7(fails(BROKEN, LAST % r"'no\ngrowth'")),
+    fails(BROKEN, MSG, MSH + "NTE|${v}", "no\ngrowth"),
+    keeps(PATIENT + "END", r"msg = msg + 'END';", message=PATIENT),
+    in_hl7(fails(BROKEN, message=NOTE % "\n")),
+    in_hl7(fails(BROKEN, settings=NO_STEP, message=NOTE % "\n")),
+    in_hl7(
+        fails(
+            BROKEN,
+            value("msg.NTE['NTE.3']['NTE.3.1'].toString().toUpperCase()"),
+            "${v}",
+            NOTE % "\n",
+        )
+    ),
+    in_hl7(keeps(NOTE % "\r", settings=NO_STEP, message=NOTE % "\r")),
+    in_hl7(keeps("id=7", ID, "id=${v}", NOTE % "\n")),
+    in_hl7(fails("descending-fields", ADD(3) + ADD(2), message=MSH + "ZPI|1\r")),
+    in_hl7(keeps(MSH + "ZPI|1|2|3\r", ADD(2) + ADD(3), message=MSH + "ZPI|1\r")),
+]
+
+LONG = "12345678901234567890"
+TWINS = '{"a":[{"k":"x","id":%s},{"k":"y","id":%s}]}' % (LONG, LONG[:-1] + "1")
+NUMBERS = [
+    in_json(
+        mends(
+            '{"a":%s,"b":1.50,"c":1E3,"d":2}' % LONG,
+            "msg.d = 2;",
+            message='{"a":%s,"b":1.50,"c":1E3}' % LONG,
+        )
+    ),
+    in_json(mends('{"a":[1.0,1,1.00]}', message='{"a":[1.0,1,1.00]}')),
+    in_json(
+        mends(
+            '{"id":%s,"q":{"value":1.50}}' % LONG,
+            "msg = {id: msg.a, q: msg.b};",
+            message='{"a":%s,"b":{"value":1.50}}' % LONG,
+        )
+    ),
+    in_json(mends(TWINS, message=TWINS)),
+    mends('{"a":1.50}', "msg = JSON.stringify(JSON.parse(msg));", message='{"a": 1.50}'),
+    in_json(keeps('{"a":3,"n":1}', "msg = {a: msg.a * 2, n: 1};", message='{"a":1.50,"b":1.0}')),
+    in_json(keeps("b=x", value("msg.b"), "b=${v}", '{"a":%s,"b":"x"}' % LONG)),
+    in_json(fails("rounded-number", "msg.a.reverse();", message=TWINS)),
+    in_json(fails("rounded-number", "msg.a = 'id' + msg.a;", message='{"a":%s}' % LONG)),
+    in_json(fails("rounded-number", value("msg.a"), "id=${v}", '{"a":%s}' % LONG)),
+    in_json(fails("repeated-json-key", message='{"a":1,"a":2}')),
+    in_json(keeps('{"a":1}', message='{"a":1,"a":1}')),
+]
+CASES = PLACEHOLDERS + WORDS + SYNTAX + HL7 + NUMBERS
+
+
+def destinations_of(box, name):
+    """Returns the destinations of the channel's last message, once none of them waits."""
+
+    box.wait_for(name, queued=0)
+    return box.engine.messages(name)[-1]["connectorMessages"][1:]
+
+
+def play(box, cases):
+    channels = {f"c{number}": case for number, case in enumerate(cases)}
+    box.serve(*(case.file(box, name) for name, case in channels.items()))
+    with Session(box.data) as session:
+        for name, case in channels.items():
+            session.send(name, case.message.encode())
+
+        wrong = {"damaged": [], "mended": [], "right": []}
+        for name, case in channels.items():
+            (row,) = destinations_of(box, name)
+            output = written(box, name)
+            is_right = row["status"] == ("ERROR" if case.code else "SENT")
+            is_right &= bool(output) if case.output is None else output == case.output
+            is_right &= not case.code or case.code in row.get("warningCodes", [])
+            kind = "damaged" if case.code else "mended" if case.is_mended else "right"
+            if not is_right:
+                wrong[kind].append(
+                    (
+                        case.code,
+                        case.step[-80:],
+                        case.template,
+                        row.get("warningCodes"),
+                        output[:99],
+                    )
+                )
+
+    for kind, found in wrong.items():
+        print(*(f"{kind}: {each}\n" for each in found), sep="", end="")
+    expect({kind: len(found) for kind, found in wrong.items()}, dict.fromkeys(wrong, 0))
+
+
+@check
+def each_value_arrives_as_it_was_meant_or_fails(box):
+    play(box, CASES)
+
+
+@check
+def a_queue_that_builds_the_content_again_judges_alike(box):
+    queued = QUEUED | {"regenerateTemplate": True, "includeFilterTransformer": True}
+    cases = WORDS[2::2] + HL7[8:] + NUMBERS[6:]
+    play(box, [dataclasses.replace(case, writer=case.writer | queued) for case in cases])
+
+
+def add_destination(file, **settings):
+    """Appends a copy of the channel's first destination with these settings."""
+    channel = ET.parse(file)
+    added = copy.deepcopy(channel.find(DESTINATION + "."))
+    number = len(channel.find("destinationConnectors")) + 1
+    apply_settings(added, {"metaDataId": number, "name": f"d{number}"} | settings)
+    channel.find("destinationConnectors").append(added)
+    channel.write(file)
+
+
+@check
+def only_the_destinations_that_would_send_the_damage_fail(box):
+    file = hl7(None, ID.replace("['PID.3']", "['PID.3'][0]") + SET % "'' + msg.x[0]").file(box, "c")
+    add_destination(file, template="id=${v}")
+    add_destination(file, template=ENCODED)
+    box.serve(file)
+    box.send("c", PATIENT.encode())
+
+    rows = destinations_of(box, "c")
+    expect(
+        ([row["status"] for row in rows], written(box, "c")), (["ERROR", "SENT", "ERROR"], "id=7")
+    )
+    assert "PID-2 has" in json.dumps(rows[0]), rows[0]
+
+
+@check
+def a_channel_writer_does_not_make_damage_look_received(box):
+    variables = ET.XML("<mapVariables><string>v</string></mapVariables>")
+    steps = {
+        "content": "msg = 'x' + msg.id;",
+        "variable": value("'x' + msg.id"),
+        "right": value("String(msg)"),
+    }
+    writer = "Channel Writer", "VmDispatcher", {"channelId": "target", "mapVariables": variables}
+    target = Case(None, template="${message.encodedData};$!{v};").file(box, "target")
+    box.serve(target, *(box.channel(name, None, writer, step) for name, step in steps.items()))
+    for name in steps:
+        box.send(name, MASS.encode() if name == "right" else b"a")
+    expect(written(box, "target"), f"{MASS};{MASS};")
+
+
+@check
+def a_word_from_outside_the_message_arrives_even_after_a_restart(box):
+    with sqlite3.connect(box.folder / "notes.db") as database:
+        database.execute(f"create table notes as select '{MASS}' as note")
+    (box.folder / "note.txt").write_text(MASS)
+    (box.folder / "table.csv").write_text(f"key,value\na,{MASS}\n")
+    steps = {
+        "database": f"""var db = DatabaseConnectionFactory.createDatabaseConnection('org.sqlite.JDBC',
+            'jdbc:sqlite:{box.folder}/notes.db');
+            var rows = db.executeCachedQuery('select note from notes'); rows.next(); msg = rows.getString(1);""",
+        "file": f"msg = FileUtil.read('{box.folder}/note.txt');",
+        "lookup": "msg = LookupHelper.get('notes', 'a');",
+        "response": "msg = router.routeMessage('answering', 'a').getMessage();",
+    }
+    files = {
+        name: Case(None, step, writer=QUEUED | {"regenerateTemplate": True}).file(box, name)
+        for name, step in steps.items()
+    }
+    answering = box.channel(
+        "answering", step=f"$r('r', '{MASS}');", settings={"responseVariable": "r"}
+    )
+    box.serve()
+    box.run("lookup", "import", "--table", "notes", box.folder / "table.csv")
+    box.serve(answering, *files.values())
+
+    for name in steps:
+        (box.folder / name).touch()  # The queue waits while a file is in place of its folder.
+        box.send(name, b"a")
+    box.engine.stop()
+    for name in steps:
+        (box.folder / name).unlink()
+    box.serve()
+    for name in steps:
+        destinations_of(box, name)
+    expect({name: written(box, name) for name in steps}, dict.fromkeys(steps, MASS))
+
+    with Session(box.data) as session:
+        session.call("configuration.saveConfigurationMap", [{"key": "note", "value": MASS}], None)
+    box.serve(Case(None, "msg = $cfg('note');").file(box, "configured"))
+    box.send("configured", b"a")
+    expect(written(box, "configured"), MASS)
+
+
+class Paths(http.server.BaseHTTPRequestHandler):
+    """Keeps the path and query of each request."""
+
+    def do_GET(self):
+        self.server.paths.append(self.path)
+        self.send_response(204)
+        self.end_headers()
+
+    def log_message(self, *arguments):
+        pass
+
+
+@check
+def a_value_in_a_url_is_encoded_and_null_fails(box):
+    server = http.server.HTTPServer(("127.0.0.1", 0), Paths)
+    threading.Thread(target=server.serve_forever, daemon=True).start()
+    box.callback(server.server_close)
+    box.callback(server.shutdown)
+    parameter = "<entry><string>n</string><list><string>${v}</string></list></entry>"
+    parameters = {
+        "parameters": ET.XML(f'<parameters class="linked-hash-map">{parameter}</parameters>')
+    }
+    cases = [
+        ("/p?n=${v}", "'A & B #1'", {}, "/p?n=A%20%26%20B%20%231"),
+        ("/p/${v}/x", "'A B'", {}, "/p/A%20B/x"),
+        ("/p?n=${v}", "'A%20B'", {}, "/p?n=A%20B"),
+        ("/p?${v}", "'a=1&b=2'", {}, "/p?a=1&b=2"),
+        ("/p/${v}/$everything", "'7'", {}, "/p/7/$everything"),
+        ("/p?n=${v}", "'a&admin=1'", {}, None),
+        ("/p/${v}", "null", {}, None),
+        ("/p", "null", parameters, None),
+    ]
+
+    def channel(number, path, expression, settings, _):
+        url = f"http://127.0.0.1:{server.server_port}{path}"
+        sender = (
+            "HTTP Sender",
+            "HttpDispatcher",
+            {"host": url, "method": "get", "content": "$!{w}"} | settings,
+        )
+        return box.channel(f"c{number}", None, sender, value(expression))
+
+    box.serve(*(channel(number, *case) for number, case in enumerate(cases)))
+    received = []
+    for number in range(len(cases)):
+        server.paths = []
+        box.send(f"c{number}", b"a")
+        received.append(server.paths[0] if server.paths else None)
+    expect(received, [case[-1] for case in cases])
+
+
+@check
+def sql_gets_null_but_never_the_name_of_a_variable(box):
+    with sqlite3.connect(box.folder / "doses.db") as database:
+        database.execute("create table doses (id, dose)")
+    settings = {
+        "driver": "org.sqlite.JDBC",
+        "url": f"jdbc:sqlite:{box.folder}/doses.db",
+        "query": "insert into doses values (${message.rawData}, ${v})",
+    }
+    step = "if (msg != 'unset') $c('v', {given: '5', empty: null, joined: '' + msg.x}[msg]);"
+    box.serve(box.channel("c", None, ("Database Writer", "DatabaseDispatcher", settings), step))
+    box.send_all("c", ["given", "empty", "unset", "joined"])
+    expect(database.execute("select * from doses").fetchall(), [("given", "5"), ("empty", None)])
+
+
+if __name__ == "__main__":
+    sys.exit(main(__doc__))
