@@ -3,6 +3,7 @@
 
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
+#include "engine/channel/warnings/kept_bytes_check.h"
 #include "engine/channel/warnings/known_damage.h"
 #include "engine/channel/warnings/message_warnings.h"
 #include "engine/channel/warnings/split_segments.h"
@@ -398,6 +399,7 @@ FilterTransformer::Verdict FilterTransformer::run(ConnectorMessage &message, Scr
 
     warnOfAmbiguousHeader(message, *m_inbound, content);
     const Verdict verdict = transform(content, message, context, timings);
+    reportKeptBytes(message, *m_inbound, content, verdict);
     if (storage.storeTransformed)
         setTransformed(message, message.transformedContent());
     if (verdict == Verdict::Accepted && message.transformed)

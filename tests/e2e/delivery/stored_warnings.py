@@ -7,7 +7,6 @@ import socket
 import socketserver
 import sys
 import threading
-import urllib.request
 import xml.etree.ElementTree as ET
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "support"))
@@ -24,7 +23,6 @@ from scripted_peers import (
     soap_sender,
 )
 from warning_checks import (
-    HTTP,
     OK,
     RETRIES,
     SOAP_ANSWER,
@@ -32,7 +30,6 @@ from warning_checks import (
     InTurn,
     Smtp,
     listener,
-    local_source,
     smtp_sender,
     tcp_sender,
     warned,
