@@ -6,9 +6,7 @@
 #include "engine/authoring/documents.h"
 #include "engine/channel/attachment/attachment_tokens.h"
 #include "engine/channel/preview/simulated_connectors.h"
-#include "engine/datatype/text_encoding.h"
 #include "engine/model/errors/error_text.h"
-#include "engine/text/charset.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -56,36 +54,6 @@ bool isQueueSetting(const QString &path)
 {
     return path.startsWith(u"settings/destinationConnectorProperties/")
         && !path.endsWith(u"/reattachAttachments") && !path.endsWith(u"/validateResponse");
-}
-
-// Returns whether a setting such as a Content-Type names a charset, which overrides the encoding.
-bool namesCharset(const PropertyTree &setting, const PropertyTree &payload)
-{
-    const auto names = [&payload](const PropertyTree &child) {
-        return namesCharset(child, payload);
-    };
-    return &setting != &payload
-        && (setting.text.toLower().contains("charset=")
-            || std::ranges::any_of(setting.children, names));
-}
-
-// Returns the `payload` in `sent` as the receiver reads it, with "?" for what the encoding lacks.
-QByteArray asReceived(const PropertyTree &payload, const PropertyTree &sent,
-                      const ConnectorTypeInfo &type)
-{
-    const auto encoding = std::ranges::find(type.properties, PropertyKind::Encoding,
-                                            &PropertySpec::kind);
-    if (encoding == type.properties.end())
-        return payload.text;
-    const Result<TextEncoding> chosen = TextEncoding::from(sent, encoding->key,
-                                                           encoding->defaultValue);
-    const std::optional<Charset> charset = chosen ? chosen->charsetToWrite(payload.text)
-                                                  : std::nullopt;
-    qsizetype replacedCount = 0;
-    const QByteArray bytes = charset ? charset->fromUtf8(payload.text, &replacedCount)
-                                     : QByteArray();
-    return replacedCount == 0 || namesCharset(sent, payload) ? payload.text
-                                                             : charset->toUtf8(bytes);
 }
 
 // Adds the parts of one connector message.
@@ -177,10 +145,7 @@ private:
             return add(u"sent"_s, m_message.sent->data);
 
         const PropertyTree *payload = payloadKey.isEmpty() ? nullptr : sent->find(payloadKey);
-        // A saved test does not have the settings, so it does not depend on the encoding either.
-        if (payload && m_scope.settings == ResultScope::Settings::All)
-            add(u"sent"_s, asReceived(*payload, *sent, *type));
-        else if (payload)
+        if (payload)
             add(u"sent"_s, payload->text);
         addSettings(u"settings"_s, *sent, &config.properties, payload);
     }

@@ -376,10 +376,7 @@ private Q_SLOTS:
                  u"Retry count would change"_s);
         QCOMPARE(countAfter(settings + "charsetEncoding", "ISO-8859-1"),
                  u"Encoding would change"_s);
-        QCOMPARE(countAfter(settings + "charsetEncoding", "US-ASCII"),
-                 u"PID-5.1 would change in 1 of 3 · Encoding would change"_s);
-        QVERIFY(m_user->click("reviewCount"));
-        VERIFY_CONTAINS(pane("comparedAfter"), u"M?ller"_s);
+        VERIFY_CONTAINS(countAfter(settings + "charsetEncoding", "US-ASCII"), u"would fail"_s);
 
         m_user->window()->navigateTo({PageId::Steps, m_channel, StepPlace()});
         countAfter("description", "New");

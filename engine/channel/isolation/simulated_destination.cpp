@@ -2,6 +2,7 @@
 #include "engine/channel/isolation/simulated_destination.h"
 
 #include "engine/base/literals.h"
+#include "engine/channel/spi/encoded_text.h"
 #include "engine/model/settings/property_values.h"
 
 #include <QRegularExpression>
@@ -148,6 +149,14 @@ SimulatedDestination::SimulatedDestination(ConnectorContext &context, const Conn
     if (target != type.properties.end())
         m_channelKey = target->key;
 
+    const auto encoding = std::ranges::find(type.properties, PropertyKind::Encoding,
+                                            &PropertySpec::kind);
+    const auto payload = std::ranges::find(type.properties, m_payloadKey, &PropertySpec::key);
+    const bool sendsText = payload != type.properties.end() && isInUse(*payload, type, properties())
+        && !properties().flag("binary", false) && !properties().flag("dataTypeBinary", false);
+    if (encoding != type.properties.end() && sendsText)
+        m_encoding = *encoding;
+
     // The peer has its own settings, so it acknowledges with the default ones.
     if (m_readsReply && (type.awaitsReply || m_validates)) {
         if (auto made = dataTypes.create(context.config().transformer.outbound.name, {}))
@@ -160,11 +169,29 @@ bool SimulatedDestination::discards(const PropertyTree &settings) const
     return !m_channelKey.isEmpty() && settings.trimmed(m_channelKey, u"none"_s) == u"none";
 }
 
+// Fails as the real connector would, for text that its encoding cannot hold.
+Result<void> SimulatedDestination::checkEncoding(const OutgoingMessage &message) const
+{
+    if (!m_encoding)
+        return {};
+    const Result<TextEncoding> encoding = TextEncoding::from(*message.properties, m_encoding->key,
+                                                             m_encoding->defaultValue);
+    const bool namesOwnCharset = message.value("contentType").toLower().contains("charset=");
+    if (!encoding || namesOwnCharset)
+        return {};
+
+    const EncodedText encoded(message.value(m_payloadKey), *encoding);
+    const bool isDamaged = encoded.warning && !encoded.warning->is("charset-mismatch"_code);
+    return isDamaged ? message.warn(*encoded.warning) : Result<void>();
+}
+
 Response SimulatedDestination::send(const OutgoingMessage &message, std::stop_token stop)
 {
     if (const auto refused = m_refusal ? m_refusal(properties(), *message.properties)
                                        : std::nullopt)
         return *refused;
+    if (const Result<void> encodable = checkEncoding(message); !encodable)
+        return notSentResponse(encodable.error().message);
 
     using enum SimulatedReply::Kind;
     const PossibleReplies replies = m_replies(message);

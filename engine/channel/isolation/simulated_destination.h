@@ -68,6 +68,7 @@ public:
     Response send(const OutgoingMessage &message, std::stop_token stop) override;
 
 private:
+    Result<void> checkEncoding(const OutgoingMessage &message) const;
     Response answer(const OutgoingMessage &message, const SimulatedReply &reply) const;
     Response replay(const OutgoingMessage &message, const RecordedReply &recorded) const;
     QByteArray acknowledgment(const OutgoingMessage &message, MessageStatus status) const;
@@ -79,6 +80,7 @@ private:
     const decltype(ConnectorType::refusal) m_refusal;
     const bool m_readsReply; ///< Whether the connector can get content in a reply.
     const bool m_validates;
+    std::optional<PropertySpec> m_encoding; ///< The setting, if the payload is encoded text.
     QByteArray m_channelKey; ///< The setting with the target of a Channel Writer.
     std::unique_ptr<DataType> m_peerType; ///< Null if the connector expects no acknowledgment.
     std::unique_ptr<DestinationConnector> m_script;

@@ -340,10 +340,10 @@ def the_shell_completes_channels_and_choices(w):
 def a_sample_is_read_in_the_encoding_of_the_source(w):
     source = "TCP Listener", "TcpReceiver", {"charsetEncoding": "ISO-8859-1"}
     w.run("import", w.channel("lab", source, step="msg = msg.toUpperCase();"))
-    for encoding in "latin-1", "utf-8":
+    for encoding, expected in ("latin-1", "MÜLLER"), ("utf-8", "undeclared-utf8"):
         (file := w.folder / encoding).write_bytes("Müller".encode(encoding))
-        message = json.loads(w.output("preview", "--channel", "lab", file))
-        assert "MÜLLER" in str(message["connectorMessages"][0]["content"]["encoded"]), message
+        message = json.loads(w.output("preview", "--channel", "lab", file, code=None))
+        assert expected in str(message["connectorMessages"][0]), message
     recorded = w.output(
         "test", "--channel", "lab", "--record", "a", "--input", w.folder / "latin-1"
     )

@@ -1,7 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks which warnings a message gets on its way, how long they last, and who is alerted."""
-import json
 import pathlib
 import socket
 import socketserver
@@ -29,6 +28,7 @@ from warning_checks import (
     Frames,
     InTurn,
     Smtp,
+    codes_of,
     listener,
     smtp_sender,
     tcp_sender,
@@ -286,7 +286,7 @@ def only_alerts_for_warnings_get_them(box):
         box.output("import", *box.files([ALERT.format(kind)]))
         box.output("alerts", "--enable", kind)
     expect(Mllp(port).send(b"a"), b"5 ?g")
-    until(lambda: outcomes(box, "in", 0) == [("TRANSFORMED", 1)], "the warning about the reply")
+    until(lambda: codes_of(box, "in") == [["damaged-reply"]], "the warning about the reply")
     box.send("in", b"bad")
     box.wait_for("alerts", sent=2)
     expect(

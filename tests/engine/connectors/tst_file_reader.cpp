@@ -346,7 +346,7 @@ private Q_SLOTS:
         ::close(fd);
         readOnce({"checkFileAge=false", "afterProcessingAction=MOVE",
                   "moveToDirectory=" + path("done").toUtf8()});
-        QCOMPARE(m_received->names(), QByteArrayList{"odd\u00ff.txt"});
+        QCOMPARE(m_received->names(), QByteArrayList{"odd\ufffd.txt"});
         QCOMPARE(::access((path("done/").toUtf8() + "odd\xff.txt").constData(), F_OK), 0);
     }
 

@@ -30,9 +30,9 @@ private Q_SLOTS:
         KafkaWorker worker(*m_kafka);
         QVERIFY(worker.pipeline.deploy());
         QTRY_COMPARE_WITH_TIMEOUT(m_kafka->committed("g", "adt"), 5, pollTimeoutMs);
-        QCOMPARE(worker.delivered(), "é last");
+        QCOMPARE(worker.delivered(), "é a\xff last");
 
-        for (const MessageId id : {2, 3, 4}) {
+        for (const MessageId id : {2, 3}) {
             QVERIFY(worker.source(id).status == MessageStatus::Error);
             QCOMPARE(worker.source(id).sourceMap.value(u"offset"_s).toText(),
                      QString::number(id - 1));

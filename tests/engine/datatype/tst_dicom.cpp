@@ -5,6 +5,7 @@
 #include "engine/datatype/dicom/dicom_deflate.h"
 #include "engine/datatype/dicom/dicom_file.h"
 #include "engine/datatype/dicom/dicom_pixel_data.h"
+#include "engine/text/kept_bytes.h"
 #include "tests/support/dicom_samples.h"
 #include "tests/support/test_main.h"
 
@@ -274,7 +275,6 @@ private Q_SLOTS:
                                 << QByteArray("Hong^Gildong=洪^吉洞");
         QTest::newRow("two of a byte") << QByteArray("ISO 2022 IR 100\\ISO 2022 IR 144")
                                        << QByteArray("\xe9\x1b-L\xbb") << QByteArray("éЛ");
-        QTest::newRow("none declared") << QByteArray() << QByteArray("é") << QByteArray("é");
     }
     void characterSets()
     {
@@ -306,8 +306,15 @@ private Q_SLOTS:
 
     void textThatIsNotInItsSet()
     {
-        QCOMPARE(textOf(fileWith(0x00100010, "PN", "\xe9\xff"), "00100010"), "éÿ");
-        QCOMPARE(textOf(fileWith(0x00100010, "PN", "\xe9\xff", "ISO_IR 192"), "00100010"), "éÿ");
+        for (const char *set : {"", "ISO_IR 192", "UNKNOWN "}) {
+            const QByteArray file = fileWith(0x00100010, "PN", "\xe9\xff", set);
+            QVERIFY(xmlOf(file).contains(escapedBytes("\xe9\xff")));
+            QCOMPARE(fileOf(xmlOf(file)), file);
+        }
+        const QByteArray undeclared = xmlOf(fileWith(0x00100010, "PN", "DOE^JANE"));
+        QCOMPARE(fileOf(QByteArray(undeclared).replace("JANE", "JÄN")),
+                 fileWith(0x00100010, "PN", "DOE^JÄN", "ISO_IR 192"));
+
         const QByteArray xml = xmlOf(fileWith(0x00100010, "PN", "DOE^JANE", "ISO_IR 100"));
         QVERIFY(fileOf(QByteArray(xml).replace("JANE", "山"))
                     .contains("(0010,0010) has characters that are not in its character set"));
