@@ -361,6 +361,9 @@ Result<void> DestinationProcessor::checkContent(const OutgoingContent &content, 
     for (const Diagnostic &warning :
          checkOutgoing(m_compiled, m_processing, m_destination, m_message, *content.properties))
         m_message.addWarning(warning);
+    for (const Diagnostic &warning :
+         checkKeptBytes(m_compiled, m_processing, m_destination, m_message, *content.properties))
+        m_message.addWarning(warning);
 
     const RunRecord &run = runOf(m_message);
     if (m_destination.connector().discards(*content.properties))

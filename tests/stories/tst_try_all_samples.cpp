@@ -376,7 +376,7 @@ private Q_SLOTS:
                  u"Retry count would change"_s);
         QCOMPARE(countAfter(settings + "charsetEncoding", "ISO-8859-1"),
                  u"Encoding would change"_s);
-        VERIFY_CONTAINS(countAfter(settings + "charsetEncoding", "US-ASCII"), u"would fail"_s);
+        VERIFY_CONTAINS(countAfter(settings + "charsetEncoding", "US-ASCII"), u"would now fail"_s);
 
         m_user->window()->navigateTo({PageId::Steps, m_channel, StepPlace()});
         countAfter("description", "New");

@@ -20,6 +20,7 @@ sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "support"))
 from driver import Mllp, reserve_port, until  # noqa: E402
 from harness import (  # noqa: E402
     DESTINATION,
+    QUEUED,
     SOURCE,
     check,
     expect,
@@ -76,6 +77,8 @@ class Channel:
     template: str = "${message.encodedData}"
     pattern: str = "${message.messageId}"
     source: dict = dataclasses.field(default_factory=dict)
+    writer: dict = dataclasses.field(default_factory=dict)
+    settings: dict = dataclasses.field(default_factory=dict)
     port: int = dataclasses.field(default_factory=reserve_port)
     name: str = None
 
@@ -92,8 +95,9 @@ class Channel:
         file = box.channel(
             self.name,
             (kind, properties, settings | self.source),
-            ("File Writer", "FileDispatcher", writer | {"template": self.template}),
+            ("File Writer", "FileDispatcher", writer | {"template": self.template} | self.writer),
             self.step or "1;",
+            self.settings,
         )
         channel = ET.parse(file)
         outbound = self.outbound or self.inbound
@@ -196,6 +200,7 @@ def run_cases(box, cases):
 LATIN = hl7().encode("latin-1")
 UTF8 = hl7().encode()
 LATIN_XML = '<?xml version="1.0" encoding="ISO-8859-1"?><a>µg/dL</a>'
+COPY_ID = "$c('v', msg['PID']['PID.3']['PID.3.1'].toString());"
 COPY_NAME = f"$c('v', {READ_NAME});"
 
 
@@ -205,6 +210,7 @@ def right_channels_send_the_same_bytes(box):
     misdeclared = hl7(declared="8859/1").encode()
     latin = {"reads": "ISO-8859-1", "writes": "ISO-8859-1"}
     xml = {"inbound": "XML", "step": "$c('v', msg.toString());", "template": "${v}"}
+    queues = {"source": {"respondAfterProcessing": False}, "writer": QUEUED}
     binary = bytes(range(0x20, 0x100)) + b"\xed\xb2\x80"
     run_cases(
         box,
@@ -215,6 +221,9 @@ def right_channels_send_the_same_bytes(box):
             "relay of XML": Case(
                 Channel("file", inbound="XML"), *[LATIN_XML.encode("latin-1")] * 2
             ),
+            "queues": Case(Channel(**queues), LATIN, LATIN),
+            "queues with UTF-8": Case(Channel(**queues, **latin), UTF8, UTF8),
+            "other field": Case(Channel(step=COPY_ID, template="${v}"), LATIN, b"7"),
             "raw data": Case(Channel(template="${message.rawData}"), LATIN, LATIN),
             "unread UTF-8": Case(Channel(step=OTHER_FIELD, **latin), UTF8, UTF8),
             "the sender's U+FFFD": Case(Channel(step=COPY_NAME), replaced, replaced),
@@ -249,6 +258,20 @@ def no_receiver_gets_garbled_text(box):
             "read XML": Case(Channel("file", **xml), LATIN_XML.encode("latin-1"), invalid),
             "read JSON": Case(
                 Channel("http", inbound="JSON", step="1;"), b'["\xb5g"]', invalid, "text/json"
+            ),
+            "preprocessor": Case(
+                Channel(settings={"preprocessingScript": "return message.trim();"}), LATIN, invalid
+            ),
+            "field as a value": Case(
+                Channel(step="$c('v', msg['PID']['PID.5']['PID.5.1']);", template="${v}"),
+                LATIN,
+                invalid,
+            ),
+            "template method": Case(
+                Channel(template="${message.rawData.toUpperCase()}"), LATIN, invalid
+            ),
+            "in JSON": Case(
+                Channel(template='{"a":"${JsonUtil.escape($message.rawData)}"}'), LATIN, invalid
             ),
             "HL7 as XML": Case(Channel(outbound="XML"), LATIN, invalid),
             "other encoding": Case(Channel(writes="UTF-16"), LATIN, invalid),
