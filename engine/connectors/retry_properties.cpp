@@ -114,10 +114,6 @@ void addLongestIntervalSetting(ConnectorType &type)
             problems.push_back({RetrySettings::longestIntervalKey,
                                 diagnostic("ineffective-setting/longest-interval"_code)});
         }
-        if (settings.queueEnabled && settings.rotate && longest > settings.retryIntervalMillis) {
-            problems.push_back(
-                {RetrySettings::longestIntervalKey, diagnostic("rotation-waits"_code)});
-        }
         return problems;
     };
 }

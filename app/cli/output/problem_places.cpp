@@ -43,7 +43,7 @@ std::optional<FilePlace> ProblemPlaces::placeOf(const ChannelId &channel,
     if (location.part == ProblemPart::GlobalScripts)
         return placeOf({}, scriptNamed(location.item), location.line);
     // The window opens the transformer for a pair of data types that does not fit.
-    if (problem.is("missing-conversion"_code) || problem.is("strict-parser-mismatch"_code)) {
+    if (problem.is("missing-conversion"_code)) {
         location = {location.connector, ProblemPart::DataTypes, u"outboundDataType"_s, 0,
                     location.part == ProblemPart::Transformer ? "transformer"
                                                               : "responseTransformer"};

@@ -346,6 +346,15 @@ void clearTexts(PropertyTree &element)
         clearTexts(child);
 }
 
+// Only a token with a generated ID is known to stand for content. Any other may be the sender's
+// text.
+Diagnostic tokenWarning(const PropertySpec &spec, const QByteArray &text)
+{
+    const bool hidesContent = std::ranges::any_of(tokensIn(text), &AttachmentToken::hasGeneratedId);
+    return diagnostic(hidesContent ? "attachment-in-setting"_code : "attachment-token/setting"_code,
+                      {spec.label});
+}
+
 } // namespace
 
 // Reuses rendered properties, since copying all settings costs more than rendering the templates.
@@ -576,7 +585,7 @@ Result<PropertyTree> OutgoingProperties::renderSetting(const Setting &setting,
             markTemplateTokens(*element, rendered);
         else if (warnings && hasAttachmentTokens(rendered.text) && isUsed()
                  && DestinationSettings::from(m_configured).reattachAttachments)
-            *warnings += diagnostic("attachment-token/setting"_code, {setting.spec.label});
+            *warnings += tokenWarning(setting.spec, rendered.text);
         if (warnings && setting.target == TemplateTarget::FileName && hasLostItsStem(rendered)
             && isUsed())
             *warnings += diagnostic("odd-file-name/empty"_code);

@@ -325,9 +325,6 @@ void checkDataTypePairs(const ChannelConfig &config, ProblemReport &report)
     const auto check = [&report](const ConnectorConfig &connector,
                                  const TransformerConfig &transformer,
                                  const ProblemLocation &location, const QString &where) {
-        if (isStrictOnlyInbound(transformer) && transformer.outboundTemplate.trimmed().isEmpty()) {
-            report.add(diagnostic("strict-parser-mismatch"_code), location, where);
-        }
         const bool isUnused = location.part == ProblemPart::Transformer && !connector.isSource()
             && !mentionsEncodedContent(connector.properties);
         if (isUnused || !garblesMessages(transformer))

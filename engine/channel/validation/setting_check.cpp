@@ -250,9 +250,6 @@ public:
                 continue;
             }
             std::vector<SettingProblem> problems = schema->second.check(element.properties);
-            if (element.properties.flag("useCustomFactory", false)) {
-                problems.push_back({"useCustomFactory", diagnostic("custom-xslt-factory"_code)});
-            }
             for (const QByteArray &key : requiredFields(schema->first)) {
                 if (element.properties.trimmed(key).isEmpty())
                     problems.push_back({key, diagnostic("empty-setting"_code)});

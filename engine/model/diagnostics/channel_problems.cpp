@@ -510,10 +510,6 @@ std::vector<DiagnosticType> settingWarningRows()
          .texts = {{"",
                     "without a queue, a message fails if the workspace's database goes down "
                     "while it is sent. Turn the queue on."}}},
-        {.code = "repeated-setting",
-         .meaning = "The channel's file has a setting twice, with the same value.",
-         .remedy = "Delete one of the two.",
-         .texts = {{"", "this setting appears more than once."}}},
         {.code = "response-with-source-queue",
          .meaning = "With the source queue, the response is sent before the chosen one "
                     "exists.",
@@ -528,12 +524,6 @@ std::vector<DiagnosticType> settingWarningRows()
                     "a failed message is overtaken even by those with the same value of the "
                     "thread assignment variable. Turn off Rotate queue to keep their "
                     "order."}}},
-        {.code = "rotation-waits",
-         .meaning = "The longest retry interval also delays new messages in a rotating "
-                    "queue.",
-         .texts = {{"",
-                    "although the queue rotates, a new message can wait this long behind "
-                    "one that keeps failing."}}},
         {.code = "select-changes-rows",
          .meaning = "The query of a Database Reader changes rows, so a crash can lose them.",
          .remedy = "Mark each row with the post-process SQL.",
@@ -586,13 +576,6 @@ std::vector<DiagnosticType> settingWarningRows()
                     "message twice: it is recovered, and read again. Turn on the source "
                     "queue. %1"},
                    {"same-response", "The response stays the same."}}},
-        {.code = "strict-parser-mismatch",
-         .meaning = "Use strict parser is on only for the inbound data type.",
-         .remedy = "Turn it on for both.",
-         .texts = {{"",
-                    "Use strict parser is on for the inbound data type, but off for the "
-                    "outbound one. The message is written with the strict parser anyway, "
-                    "where OIE writes invalid HL7. Turn it on for both."}}},
         {.code = "unknown-setting",
          .meaning = "The channel's file has a setting or plugin that Millrace ignores.",
          .remedy = "Delete it from the file.",
@@ -620,11 +603,6 @@ std::vector<DiagnosticType> settingWarningRows()
 std::vector<DiagnosticType> scriptWarningRows()
 {
     return {
-        {.code = "custom-xslt-factory",
-         .meaning = "An XSLT step names a factory, which is used only on the JVM.",
-         .texts = {{"",
-                    "it is used only if the channel runs on the JVM and has that class. "
-                    "Otherwise the default XSLT 1.0 processor is."}}},
         {.code = "filter-by-position",
          .meaning = "A mapping table finds CSV columns by title, but the filter finds them "
                     "by position.",

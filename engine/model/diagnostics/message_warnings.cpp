@@ -195,6 +195,17 @@ std::vector<DiagnosticType> sendingWarningRows()
                    {"dicom",
                     "${DICOMMESSAGE} was left as text, because it is not part of a connector's "
                     "template."}}},
+        {.code = "attachment-in-setting",
+         .category = DiagnosticCategory::Message,
+         .level = DiagnosticLevel::Fail,
+         .choice = LevelChoice::Any,
+         .meaning = "A setting other than the content, such as a file name or a header, has the "
+                    "token of an attachment in place of a value.",
+         .remedy = "Narrow the attachment handler's pattern, or turn off Reattach attachments to "
+                   "send the token.",
+         .texts = {{"",
+                    "The setting \"%1\" has the token of an attachment, which is replaced only in "
+                    "the content."}}},
         {.code = "replaced-file",
          .category = DiagnosticCategory::Message,
          .choice = LevelChoice::Any,

@@ -225,10 +225,6 @@ std::vector<DiagnosticType> portabilityNotes()
                    {"object",
                     "OIE may fail on a returned JavaScript object, and never writes it as JSON."
                     " Return String(…) or JSON.stringify(…)."}}},
-        {.code = "oie-sort-order",
-         .category = DiagnosticCategory::Portability,
-         .meaning = "OIE's `sort()` can reorder equal items of a long array.",
-         .texts = {{"", "In OIE, sort() can reorder the equal items of more than 17."}}},
         {.code = "oie-template-literal",
          .category = DiagnosticCategory::Portability,
          .meaning = "OIE does not insert values into a template literal.",

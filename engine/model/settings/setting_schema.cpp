@@ -113,9 +113,7 @@ public:
                 const auto [first, isFirst] = seen.try_emplace(child.name, &child);
                 if (isList || isFirst)
                     checkElement(child, rule->second, key, path);
-                else if (*first->second == child)
-                    report(path, diagnostic("repeated-setting"_code));
-                else
+                else if (*first->second != child)
                     report(path, diagnostic("malformed-setting/conflict"_code));
             } else if (isPluginList(child)) {
                 checkElement(child, Rule(), key, path);

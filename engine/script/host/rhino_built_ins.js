@@ -112,12 +112,6 @@ const sortRange = (items, start, end, compare) => {
         items[to] = keepsOrder ? left[from++] : items[right++];
     }
 };
-const notingTies = (compare) => (a, b) => {
-    const order = +compare(a, b);
-    if (order === 0 && a !== b)
-        kit.noteDifference('oie-sort-order');
-    return order;
-};
 const {sort} = Array.prototype;
 define(Array.prototype, {
     sort(compare) {
@@ -128,8 +122,7 @@ define(Array.prototype, {
         }
         if (items?.length !== this.length) // The standard method moves gaps to the end.
             return sort.call(this, compare);
-        const isNoted = kit.noteDifference && items.length > 17 && native.isCalledByUser();
-        sortRange(items, 0, items.length, isNoted ? notingTies(compare) : compare);
+        sortRange(items, 0, items.length, compare);
         for (let i = 0; i < items.length; ++i)
             this[i] = items[i];
         return this;

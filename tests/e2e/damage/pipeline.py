@@ -15,6 +15,7 @@ from warning_checks import TCP, codes_of, local_source, tcp_sender
 
 MSH = "MSH|^~\\&|A||B||||ADT^A01|%d|P|2.5\r"
 WARD = "$c('ward', LookupHelper.get('wards', 'A', 'none'));"
+ATTACHED = "$c('v', 'x'); $c('t', addAttachment('csv', 'text/plain').getAttachmentId());"
 RESPONSE = SOURCE + "properties/sourceConnectorProperties/responseVariable"
 EARLY, LATE = "Auto-generate (After source transformer)", "Auto-generate (Destinations completed)"
 
@@ -129,6 +130,12 @@ def what_a_script_lacks_is_not_sent(box):
         "member-of-text": ("$c('j', '{\"a\":1}'); $c('v', $('j').a || 0);", {}, None),
         "parsed": ("$c('j', '{\"a\":1}'); $c('v', JSON.parse($('j')).a + '');", {}, b"1"),
         "variable-not-a-map": ("$c('v', 'x'); $c('h', 'A: 1');", headers, None),
+        "attachment-in-setting": (ATTACHED, {"contentType": "text/${t}"}, None),
+        "token-of-the-sender": (
+            "$c('v', 'x'); $c('t', '${ATTACH:a}');",
+            {"contentType": "text/${t}"},
+            b"x",
+        ),
         "no-headers": ("$c('v', 'x'); $c('h', '');", headers, b"x"),
     }
     peers = dict(zip(cases, receivers(box, len(cases))))

@@ -68,7 +68,6 @@ IN_A_RUN = [
     ("oie-missing-method", out("'aa'.«replaceAll('a'¦replace(/a/g», 'b')"), "bb"),
     ("oie-number-format", out("(1.5).«toLocaleString('en')¦toFixed(1)»"), "1.5"),
     ("oie-response", out("new Response(«¦Status.SENT, »'a').getStatus()"), "SENT"),
-    ("oie-sort-order", "«Array.from('abcdefghijklmnopqrs').sort(() => 0);¦»", None),
     ("oie-utility-result", "«XmlUtil.decode('a &amp; b');¦»", None),
     ("oie-xml-assignment", XML + "x.c[0].«*[0] = '3'¦setChildren('3')»;" + out("x.c"), "3"),
     ("oie-xml-attribute", XML + out("x.@b.«toXMLString¦toString»()"), "1"),

@@ -125,7 +125,6 @@ def changed(key, wrong, right, output="ab", inputs="ab", base=None):
 
 CONTENT = "${message.encodedData}"
 CASES = {
-    "repeated-setting": changed(TO + "binary", Twice(), False),
     "malformed-setting": changed("properties/encryptData", "yes", True),
     "unknown-setting": changed(TO + "colour", "red", None),
     "unsupported-security": changed(TO + "sslEnabled", True, False),
@@ -200,14 +199,6 @@ CASES = {
         "{}",
         ["{}"],
         types("JSON", "JSON") | {DESTINATION + "transformer/outboundDataType": "JSON"},
-    ),
-    "strict-parser-mismatch": changed(
-        STRICT_OUTPUT,
-        False,
-        True,
-        HL7,
-        [HL7],
-        types("HL7V2", "HL7V2") | {TRANSFORMER + "in" + STRICT: True},
     ),
     "content-type-mismatch": changed(
         TO + "contentType",
@@ -327,7 +318,6 @@ CASES = {
 WITHOUT_REMEDY = {
     "ignored-pruning-period": {MODE: "DISABLED", PRUNING + "pruneMetaDataDays": 1},
     "negative-pruning-period": {PRUNING + "pruneMetaDataDays": -1},
-    "rotation-waits": HTTP | QUEUED | {QUEUE + "rotate": True, LONGEST_INTERVAL: 60000},
     "ineffective-setting": HTTP | QUEUED | {LONGEST_INTERVAL: 1},
     "response-with-source-queue": {RECEIVING + "respondAfterProcessing": False},
     "variable-out-of-scope": READER
@@ -338,7 +328,6 @@ WITHOUT_REMEDY = {
     },
     "cannot-append": {TO + "temporary": True},
     "unsupported-lookup-method": {SCRIPT: "LookupHelper.createGroup('a');"},
-    "custom-xslt-factory": STYLED | {XSLT + "useCustomFactory": True},
     "missing-jdbc-driver": DATABASE | {TO + "url": "jdbc:acme:lab"},
     "jvm-needed": ON_JVM,
     "jvm-unavailable": {RESOURCES: entry("millrace.javaMode", "[Java: JVM]")},

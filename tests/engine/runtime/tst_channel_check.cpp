@@ -316,9 +316,7 @@ void TestChannelCheck::finds_data()
         setting(
             "sourceConnector/transformer/inboundProperties/serializationProperties/useStrictParser",
             "true"),
-        {"Warning strict-parser-mismatch 0 Transformer :0",
-         "Warning impossible-path 0 Transformer 0:3"},
-        "Turn it on for both");
+        {"Warning impossible-path 0 Transformer 0:3"}, "");
     const auto replacing = [](const QByteArray &pattern) {
         PropertyTree element = mapper("'abc'");
         element.set("replacements/pair/left", pattern);
@@ -864,7 +862,6 @@ void TestChannelCheck::goldenChannelsRaiseNoFalseAlarm()
                                                  "obsolete-tls",
                                                  "operator-precedence",
                                                  "overwritten-variable",
-                                                 "repeated-setting",
                                                  "select-changes-rows",
                                                  "undeclared-variable",
                                                  "undefined-function",

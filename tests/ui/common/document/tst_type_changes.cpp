@@ -82,7 +82,7 @@ class TestTypeChanges : public QObject
         QStringList sentences;
         for (const ChannelProblem &problem :
              m_workspace->engine().channels().checkChannel(m_document->channel()).result()) {
-            if (problem.is("missing-conversion"_code) || problem.is("strict-parser-mismatch"_code))
+            if (problem.is("missing-conversion"_code))
                 sentences << problem.sentence();
         }
         return sentences;
