@@ -102,7 +102,9 @@ bool namesWholeMessage(const PropertyTree &setting)
 bool sendsRowsOn(const PropertyTree &destination)
 {
     const PropertyTree *settings = destination.child("properties");
-    return destination.flag("enabled", true) && passesCsvOn(destination) && settings
+    const PropertyTree *steps = destination.find("transformer/elements");
+    const bool keepsRows = passesCsvOn(destination) || !steps || steps->children.empty();
+    return destination.flag("enabled", true) && keepsRows && settings
         && namesWholeMessage(*settings);
 }
 

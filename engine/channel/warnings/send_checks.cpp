@@ -4,6 +4,7 @@
 #include "engine/channel/attachment/attachment_tokens.h"
 #include "engine/channel/scripts/script_contexts.h"
 #include "engine/channel/warnings/known_damage.h"
+#include "engine/channel/warnings/payload_structure.h"
 #include "engine/datatype/hl7v2/response_validator.h"
 #include "engine/model/message/run_record.h"
 
@@ -113,8 +114,10 @@ private:
         if (spec && targetOf(*spec) == TemplateTarget::FileName && hasReceivedSlash(setting.text))
             m_found += diagnostic("odd-file-name/folder"_code);
 
-        if (key == m_outgoing.payloadKey())
+        if (key == m_outgoing.payloadKey()) {
             checkPayload(setting.text);
+            m_found += checkEnvelope(setting.text, m_check.sources);
+        }
         if (key == m_outgoing.payloadKey() || key == SqlTemplate::parametersKey)
             m_found += cutValuesRead(texts.join(), m_message, m_compiled.wording);
     }
@@ -255,7 +258,8 @@ Diagnostics checkOutgoing(const CompiledChannel &compiled, const ProcessingConte
                           const Destination &destination, const ConnectorMessage &message,
                           const PropertyTree &properties)
 {
-    return OutgoingCheck(compiled, processing, destination, message, properties).run();
+    return OutgoingCheck(compiled, processing, destination, message, properties).run()
+        + checkJoinedPayloads(destination, message);
 }
 
 std::optional<SendResult> resultOfIgnoredNack(const Destination &destination,

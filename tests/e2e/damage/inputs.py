@@ -313,7 +313,7 @@ def hl7_fields_and_segments_stay_in_place(box):
             Case("right-relay", "HL7V2", noted, noted, **last_field),
             Case("shifted", "HL7V2", header, "", ["ambiguous-msh"], **sender),
             Case("right-header", "HL7V2", header.replace("C|", "C|D|"), "A", **sender),
-            Case("no-segment", "HL7V2", "1 2|3\r", "", ["Segment 1 does not"], step="1;"),
+            Case("no-segment", "HL7V2", "1 2|3|4|5\r", "", ["Segment 1 does not"], step="1;"),
         ],
     )
 
