@@ -271,7 +271,7 @@ private Q_SLOTS:
         };
         QCOMPARE(
             sources("\xEF\xBB\xBF\"MRN\",Last Name,dob,ward\n1,Doe,,W\n").at(0).warnings.size(), 0);
-        VERIFY_CONTAINS(sources("last name,mrn,dob\nDoe,1\nRoe,2\n").at(1).processingError,
+        VERIFY_CONTAINS(sources("last name,mrn,dob\nDoe,1\nRoe,2\n").at(1).warnings.value(0).text(),
                         u"moved: mrn, last name"_s);
         QVERIFY(
             sources("mrn,dob,last name\n1,,Doe\n").at(0).warnings.value(0).is("moved-column"_code));
@@ -283,7 +283,7 @@ private Q_SLOTS:
                 && headless[0].raw->data == "1,Doe\n");
         QVERIFY(headless.at(1).status != MessageStatus::Error);
         VERIFY_CONTAINS(sources("mrn;last name;dob\n1;Doe;1944-02-11\n").at(1).processingError,
-                        u"one column instead of 3"_s);
+                        u"another column delimiter: \";\""_s);
         const std::vector<ConnectorMessage> mixed = sources(
             "mrn,last name,dob\n1;Doe;\n2\n3,Poe\n");
         VERIFY_CONTAINS(mixed.at(0).processingError, u"one column instead of 3"_s);
@@ -385,7 +385,9 @@ private Q_SLOTS:
         MappingUser *user = m_user.get();
         const auto row = [user] { return user->tableRows().value(0); };
         QVERIFY(user->map(u"PID.3.1"_s, u"PID.19"_s) && user->question().isEmpty());
-        QCOMPARE(row(), u"PID-19|PID-3.1||999  ! PID-3.1 has 2 values; the first was taken."_s);
+        QCOMPARE(row(),
+                 u"PID-19|PID-3.1||999  ! PID-3.1 has 2 values; the first was taken. "
+                 "The identifiers differ."_s);
         QCOMPARE(user->cellOf(u"PID-19"_s, TargetColumn).data(NumberRole).toString(), u"1"_s);
         QVERIFY(user->open(u"PID-19"_s, ConversionColumn));
         user->keepScreen("table-8-several");

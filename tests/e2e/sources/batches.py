@@ -109,14 +109,16 @@ def each_message_of_a_batch_has_its_own_msh_18_checked(box):
 
 
 @check
-def a_batch_without_a_message_is_an_event(box):
-    file = box.files(["abc"])[0]
+def a_batch_without_a_message_is_an_event_at_the_level_warn(box):
+    box.run("warnings", "--set", "no-message=warn", "--yes")
+    file = box.files(["a\nb\n"])[0]
     reader = {"host": file.parent, "processBatch": True, "afterProcessingAction": "DELETE"}
     reader |= {"pollOnStart": True, "checkFileAge": False}
     script = {"sourceConnector/transformer/inboundProperties//batchScript": "return null;"}
     box.serve(box.channel("a", ("File Reader", "FileReceiver", reader), settings=script))
-    events = until(lambda: box.json("events", "--text", "contained no message"), "the event")
-    expect([(each["level"], each["attributes"]["bytes"]) for each in events], [("WARNING", "3")])
+    (event,) = until(lambda: box.json("events", "--text", "may be incomplete"), "the event")
+    expect((event["level"], box.engine.messages("a")), ("WARNING", []))
+    assert "gave no message" in event["attributes"]["warning"], event
 
 
 @check
@@ -125,8 +127,8 @@ def a_batch_script_that_ends_early_is_reported(box):
     box.serve(box.channel("c", settings=settings))
     rests = "b\n", "", " \r\n\x1a", "BTS|1\rFTS|1\r", "</all>", "BTS|1\rMSH|"
     box.send_all("c", ["a\n\n" + rest for rest in rests])
-    found = ["rest was dropped" in str(each) for each in box.engine.messages("c")]
-    expect(found, [True, False, False, False, False, True])
+    found = ["unread-batch" in str(each) for each in box.engine.messages("c")]
+    expect(found, [False, True, False, False, False, False, False, True])
 
 
 if __name__ == "__main__":

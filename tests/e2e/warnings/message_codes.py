@@ -61,7 +61,7 @@ def inputs_and_templates_have_codes(box):
         [
             Case("empty-message", template="x", message=""),
             Case("unclosed-quote", message='5,"Bud\n', data_type="DELIMITED"),
-            hl7("ambiguous-msh", "1;", message="MSH|||A\r"),
+            hl7("ambiguous-msh", "1;", message=MSH.replace("^~\\&|A", "|")),
             Case(
                 "unread-batch",
                 message="a\n\nb",
@@ -135,9 +135,9 @@ def scripts_have_codes(box):
                 None,
                 "try { DatabaseConnectionFactory.createDatabaseConnection('no.such.Driver', 'jdbc:none'); } catch (e) {}",
             ),
-            Case("unconverted-value", FUNCTIONS + "Mapping.flag('perhaps');"),
+            Case("unchanged-value", FUNCTIONS + "Mapping.flag('perhaps');"),
             hl7(
-                "several-values",
+                "extra-values",
                 table
                 + "Mapping.pick(msg, ['PID', 'PID.3', 'PID.3.1'], {name: 'PID-3.1', type: 'value'});",
             ),
@@ -154,7 +154,7 @@ def scripts_have_codes(box):
                 message="a\n1,2\n",
                 data_type="DELIMITED",
             ),
-            Case("mapping-table", "__steps.warn('PID-7: As version 1.3 saved it.');"),
+            Case("unconverted-value", "__steps.warn('a: A value is not one number, as in 1.3.');"),
         ],
     )
 
@@ -425,7 +425,6 @@ def the_preview_prints_each_finding_once_with_its_connector(box):
         hl7("hl7-required", "delete msg.PV1;", message=full),
         hl7("hl7-segment-order", "msg.appendChild(msg.EVN[0].copy());", message=full),
         hl7("hl7-value-format", "msg.PID['PID.7']['PID.7.1'] = '1.2.1944';", message=full),
-        Case("sample-without-message", settings=batch("return null;")),
     ]
     box.run("import", *(case.file(box, case.code) for case in cases))
     for case in cases:

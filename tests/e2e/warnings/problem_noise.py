@@ -1,7 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks that validation and imports report only what applies, and each cause once."""
-import hashlib
 import json
 import pathlib
 import subprocess
@@ -121,21 +120,6 @@ def advice_fits_the_mistake(w):
     folder, name = (p["text"] for p in w.json("validate"))
     assert "does not exist" in folder and "permissions" not in folder, folder
     assert "connectorMessage" in name, name
-
-
-@check
-def a_table_that_cannot_obey_a_level_is_reported(w):
-    root = ET.parse(w.channel("a")).getroot()
-    table = ET.parse(TESTS / "engine/authoring/table_of_1_1.xml").getroot()
-    functions = table.find(".//script")
-    title, body = functions.text.split("\n", 1)
-    body += "\nMapping.warn = function(text) {};"  # As in version 1.3.
-    functions.text = f"{title[:-8]}{hashlib.sha256(body.encode()).hexdigest()[:8]}\n{body}"
-    apply_settings(root.find("sourceConnector"), {"transformer": table})
-    w.imports(ET.tostring(root, encoding="unicode"))
-    before = listed(w).count(("outdated-table", ["a"]))
-    w.run("warnings", "--set", "unconverted-value=fail", "--yes")
-    expect(listed(w).count(("outdated-table", ["a"])), before + 1)
 
 
 @check
