@@ -28,8 +28,8 @@ void RoutingFailures::markAsRead(ConnectorMessage &message, const QString &targe
     if (!isStillUnread && m_added.removeOne(failure))
         message.warnings.removeOne(failure);
 
-    Diagnostic read = diagnostic("routing-error-read"_code, failure.arguments);
-    read.origin = failure.origin;
+    Diagnostic read = failure;
+    read.code = ("routing-error-read"_code).name;
     message.addWarning(read);
 }
 

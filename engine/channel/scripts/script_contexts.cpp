@@ -34,14 +34,16 @@ struct Sender
 
 // Warnings are logged, so this quotes neither a target that may be message data, as in
 // routeMessage(msg, 'Lab'), nor the error of another channel's script.
-QStringList routingFacts(const QString &target, const Error &error)
+Diagnostic routingWarning(DiagnosticCode code, const QString &target, const Error &error)
 {
     static const QRegularExpression plainName(uR"(^[\w .()-]{1,80}$)"_s,
                                               QRegularExpression::UseUnicodePropertiesOption);
     const QString reason = error.code == ErrorCode::NotFound ? u"There is no such channel"_s
         : Log::reason(error).isConfidential                  ? u"It refused the message"_s
                                                              : error.message;
-    return {target.contains(plainName) ? target : u"…"_s, reason};
+    if (target.contains(plainName))
+        return diagnostic(code, {target, reason});
+    return diagnosticNamed(QByteArray(code.name) + "/unnamed", {reason});
 }
 
 // Few scripts look at the response, so the failure is also logged and stored with the message.
@@ -50,9 +52,8 @@ Response routingFailed(const Sender &sender, const QString &target, const Error 
     // A repair does not run a reader's script or a batch script again.
     const bool isBeforeMessage = sender.message && sender.message->messageId == 0
         && sender.message->channelId.isEmpty();
-    const Diagnostic warning = diagnostic(isBeforeMessage ? "input-routing-failed"_code
-                                                          : "routing-failed"_code,
-                                          routingFacts(target, error));
+    const Diagnostic warning = routingWarning(
+        isBeforeMessage ? "input-routing-failed"_code : "routing-failed"_code, target, error);
     if (sender.halted.stop_requested()) {
         // A halt reaches scripts a moment after it ends waits. A script must not carry on in
         // between. Recovery routes its message again.

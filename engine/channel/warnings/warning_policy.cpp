@@ -64,7 +64,9 @@ QString failureText(const Diagnostics &causes)
     QStringList lines;
     for (Diagnostic cause : causes) {
         cause.origin = Diagnostic::Origin::Other; // A list of errors has no room for "Script:".
-        lines += (cause.text() + u' ' + cause.type().plainRemedy()).trimmed();
+        const QString text = cause.text();
+        const QString remedy = cause.type().plainRemedy();
+        lines += remedy.isEmpty() ? text : text + (text.endsWith(u'.') ? u" "_s : u". "_s) + remedy;
     }
     lines.removeDuplicates();
     return lines.join(u'\n');

@@ -19,8 +19,8 @@ std::vector<DiagnosticType> runningScriptRows()
          .meaning = "The target of a `router` call has not stored the message, and the script has "
                     "not read the result.",
          .remedy = "Start that channel or correct its name, and process the message again.",
-         .texts = {{"", "router could not send a message to \"%1\": %2."},
-                   {"unnamed", "router could not send a message to its target: %1."}}},
+         .texts = {{"", "router could not send a message to \"%1\": %2"},
+                   {"unnamed", "router could not send a message to its target: %1"}}},
         {.code = "input-routing-failed",
          .category = DiagnosticCategory::Message,
          .level = DiagnosticLevel::Fail,
@@ -31,14 +31,16 @@ std::vector<DiagnosticType> runningScriptRows()
                     "does not run.",
          .remedy = "Start that channel or correct its name, and have the input read again. Then "
                    "mark this message as resolved.",
-         .texts = {{"", "router could not send a message to \"%1\": %2."}}},
+         .texts = {{"", "router could not send a message to \"%1\": %2"},
+                   {"unnamed", "router could not send a message to its target: %1"}}},
         {.code = "routing-error-read",
          .category = DiagnosticCategory::Message,
          .choice = LevelChoice::Any,
          .meaning =
              "The target of a `router` call has not stored the message, and the script has read "
              "that in the result. The message is Unconfirmed even if this warning is off.",
-         .texts = {{"", "router could not send a message to \"%1\": %2."}}},
+         .texts = {{"", "router could not send a message to \"%1\": %2"},
+                   {"unnamed", "router could not send a message to its target: %1"}}},
         {.code = "routed-damage",
          .category = DiagnosticCategory::Message,
          .level = DiagnosticLevel::Fail,

@@ -149,7 +149,7 @@ def tags_in_a_field_are_reported_unless_they_were_received(box):
 @check
 def an_unknown_destination_is_reported(box):
     step = "destinationSet.removeAllExcept(msg.MSH['MSH.5']['MSH.5.1'].toString());"
-    assert "no enabled destination" in source_warnings(box, step, HL7 % 7)[0]
+    assert "no destination has" in source_warnings(box, step, HL7 % 7)[0]
     text = problems(box, hl7_channel(box, step + "destinationSet.remove(['Lab', String('x')]);"))
     expect((text.count("no destination is named"), "Lab" in text), (1, True))
 
@@ -228,13 +228,13 @@ def an_object_that_has_become_text_is_reported(box):
     box.send("c", b"read back")
     harmless = "channelMap.keySet(); String(channelMap); $c('old', 1); channelMap.remove('gone');"
     box.serve(channel(harmless + "return 'id ' + $c('p').id + $c('x').b;"))
-    box.wait_for("c", sent=1)
+    box.wait_for("c", error=1)
     box.send("c", b"in memory")
-    box.wait_for("c", sent=2)
+    box.wait_for("c", sent=1)
     texts = [str(each) for each in box.engine.messages("c")]
     expect(["id undefined" in each for each in texts], [True, False])
     expect([each.count("was an object") for each in texts], [1, 0])
-    expect([each.count("text instead of XML") for each in texts], [1, 0])
+    expect([each.count("member-of-text") for each in texts], [1, 0])
     assert 'variable "p"' in texts[0]
 
 

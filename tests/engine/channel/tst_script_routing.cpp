@@ -116,7 +116,7 @@ private Q_SLOTS:
             };
             removing.config.removeContentOnCompletion = true;
             removing.config.source.transformer.steps = {
-                PipelineHarness::script("router.routeMessage('Lab', msg);")};
+                PipelineHarness::script("router.routeMessage('Lab', msg).getStatus();")};
             QVERIFY(removing.deploy());
             const ConnectorMessage source = removing.process("m").connectorMessages.front();
             QVERIFY(!source.raw);
