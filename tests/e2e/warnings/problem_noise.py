@@ -10,7 +10,7 @@ import xml.etree.ElementTree as ET
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "support"))
 
 from driver import TESTS
-from harness import apply_settings, check, expect, main, plugins
+from harness import check, expect, main, plugins
 from import_sandbox import ImportSandbox, channel, libraries
 
 FROM_OIE = "<metadata><lastModified><time>1</time></lastModified></metadata>"
