@@ -24,10 +24,12 @@ bool hasReplacementCharacter(const QByteArray &text)
     return text.contains('\xef') && text.contains("\ufffd");
 }
 
+// Also finds it escaped for JSON, XML or a URL.
 bool mayHaveReplacementCharacter(const QByteArray &text)
 {
-    return hasReplacementCharacter(text) || text.toLower().contains("fffd")
-        || text.contains("&#65533;");
+    const QByteArray lower = text.toLower();
+    return hasReplacementCharacter(text) || lower.contains("\\ufffd") || lower.contains("&#xfffd;")
+        || lower.contains("&#65533;") || lower.contains("%ef%bf%bd");
 }
 
 bool treeHasReplacementCharacter(const PropertyTree &tree)
@@ -43,7 +45,9 @@ public:
     KeptBytesCheck(const CompiledChannel &compiled, const ProcessingContext &processing,
                    const Destination &destination, const ConnectorMessage &message)
         : m_compiled(compiled), m_processing(processing), m_destination(destination),
-          m_message(message)
+          m_message(message),
+          m_hasKeptInput(
+              hasKeptBytes(processing.received.value_or(message.raw.value_or(Content()).data)))
     {}
 
     std::optional<Diagnostic> damageIn(const PropertyTree &setting, const QByteArray &key)
@@ -51,7 +55,9 @@ public:
         const KeptBytes form = keptBytesIn(setting.text);
         if (form != KeptBytes::None && !mayPass(setting.text, form, key))
             return keptBytesDamage(setting.text, u"The channel has converted"_s);
-        if (hasReplacementCharacter(setting.text)) {
+        const bool isReplaced = m_hasKeptInput ? mayHaveReplacementCharacter(setting.text)
+                                               : hasReplacementCharacter(setting.text);
+        if (isReplaced) {
             if (std::optional<Diagnostic> damage = damageOfReplacement(key))
                 return damage;
         }
@@ -129,6 +135,7 @@ private:
     const ProcessingContext &m_processing;
     const Destination &m_destination;
     const ConnectorMessage &m_message;
+    const bool m_hasKeptInput; ///< As far as that is known without reading the store.
     std::optional<QByteArrayList> m_inputs;
 };
 
