@@ -4,6 +4,7 @@
 #include "engine/authoring/mapping/inputs.h"
 #include "engine/base/literals.h"
 #include "engine/datatype/delimited/delimited_reader.h"
+#include "engine/model/matching/list_columns.h"
 #include "engine/text/byte_order_mark.h"
 
 #include <QFileInfo>
@@ -13,14 +14,12 @@ namespace millrace::authoring::mapping {
 
 namespace {
 
-// Semicolons and tabs are quoted too, because spreadsheets may take them for separators.
-QByteArray lookupCsvField(const QString &text)
+// Removes the apostrophes by which csvRecord() keeps a spreadsheet from running a cell.
+QString withoutFormulaGuard(QString cell)
 {
-    QByteArray field = text.toUtf8();
-    const auto isSpecial = [](char c) { return QByteArrayView(",;\t\"\r\n").contains(c); };
-    if (std::ranges::none_of(std::as_const(field), isSpecial))
-        return field;
-    return '"' + field.replace('"', "\"\"") + '"';
+    static const QRegularExpression guard(
+        uR"((\A|[;\t\r\n])'(?=[\p{Z}\p{C}"]*+[-=+@\x{FF0D}\x{FF1D}\x{FF0B}\x{FF20}]))"_s);
+    return cell.replace(guard, u"\\1"_s);
 }
 
 // Replaces a caption above the headings with blank lines, so that the rows keep their numbers.
@@ -58,6 +57,10 @@ Result<CodeTable> readLookupRows(const QByteArray &text)
     if (!rows.empty() && rows.front().first.toLower() == u"key"
         && rows.front().second.toLower() == u"value")
         rows.erase(rows.begin());
+    for (auto &[key, value] : rows) {
+        key = withoutFormulaGuard(key);
+        value = withoutFormulaGuard(value);
+    }
     return rows;
 }
 
@@ -81,18 +84,19 @@ Result<LookupTable> readLookupFile(const QString &fileName, const QByteArray &co
 
 Result<QByteArray> writeLookupCsv(const LookupTable &table)
 {
-    QByteArray csv = "key,value\n";
+    QByteArray csv = csvRecord({u"key"_s, u"value"_s});
     for (auto row = table.values.begin(); row != table.values.end(); ++row)
-        csv += lookupCsvField(row.key()) + ',' + lookupCsvField(*row) + '\n';
+        csv += csvRecord({row.key(), *row});
     const Result<CodeTable> read = readLookupRows(csv);
     const auto isUnchanged = [&table](const auto &row) {
         return table.values.contains(row.first) && table.values.value(row.first) == row.second;
     };
     if (read && std::ssize(*read) == table.values.size() && std::ranges::all_of(*read, isUnchanged))
         return csv;
-    return Error{ErrorCode::Invalid,
-                 u"CSV cannot hold this table exactly, because of spaces around a key or value, a "
-                 "carriage return, an empty row, or the key \"key\". Export it as JSON"_s};
+    return Error{
+        ErrorCode::Invalid,
+        u"CSV cannot hold this table exactly, because of spaces around a key or value, a "
+        "carriage return, an apostrophe before a formula, an empty row, or the key \"key\". Export it as JSON"_s};
 }
 
 } // namespace millrace::authoring::mapping

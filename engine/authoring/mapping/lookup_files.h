@@ -20,8 +20,8 @@ Result<CodeTable> readLookupRows(const QByteArray &text);
 /// with Invalid.
 Result<LookupTable> readLookupFile(const QString &fileName, const QByteArray &content);
 
-/// Returns the rows as CSV, below the headings "key" and "value". Fails with Invalid if reading
-/// that would give other rows, as it does for a value with spaces around it.
+/// Returns the rows as CSV, below the headings "key" and "value"; see csvRecord(). Fails with
+/// Invalid if reading that would give other rows, as it does for a value with spaces around it.
 Result<QByteArray> writeLookupCsv(const LookupTable &table);
 
 } // namespace millrace::authoring::mapping

@@ -118,7 +118,8 @@ private:
             checkPayload(setting.text);
             m_found += checkEnvelope(setting.text, m_check.sources);
         }
-        if (key == m_outgoing.payloadKey() || key == SqlTemplate::parametersKey)
+        const bool isContent = key == m_outgoing.payloadKey() || key == SqlTemplate::parametersKey;
+        if (isContent && !runOf(m_message).knownDamage.empty())
             m_found += cutValuesRead(texts.join(), m_message, m_compiled.wording);
     }
 

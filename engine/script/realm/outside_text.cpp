@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/realm/outside_text.h"
 
+#include "engine/script/js/java_box.h"
 #include "engine/script/native_guard.h"
 #include "engine/script/realm/host.h"
 #include "engine/script/realm/response_object.h"
@@ -25,6 +26,11 @@ void appendStringsOf(JSContext *context, JSValueConst value, QByteArray &strings
     }
     if (!JS_IsObject(value))
         return;
+    JavaKind kind = JavaKind::String;
+    if (JSValueConst boxed = JS_UNDEFINED; javaBox(value, kind, boxed)) {
+        appendStringsOf(context, boxed, strings);
+        return;
+    }
     if (const Response *response = responseOf(value)) {
         strings.append('\n').append(response->message);
         return;

@@ -228,11 +228,10 @@ NUMBERS = [
 CASES = PLACEHOLDERS + WORDS + SYNTAX + HL7 + NUMBERS
 
 
-def destinations_of(box, name):
-    """Returns the destinations of the channel's last message, once none of them waits."""
-
+def last_connectors(box, name):
+    """Returns the source and the destinations of the channel's last message, once none waits."""
     box.wait_for(name, queued=0)
-    return box.engine.messages(name)[-1]["connectorMessages"][1:]
+    return box.engine.session.summaries(name)[0]["connectors"]
 
 
 def play(box, cases):
@@ -242,24 +241,17 @@ def play(box, cases):
         for name, case in channels.items():
             session.send(name, case.message.encode())
 
-        wrong = {"damaged": [], "mended": [], "right": []}
-        for name, case in channels.items():
-            (row,) = destinations_of(box, name)
-            output = written(box, name)
-            is_right = row["status"] == ("ERROR" if case.code else "SENT")
-            is_right &= bool(output) if case.output is None else output == case.output
-            is_right &= not case.code or case.code in row.get("warningCodes", [])
+    wrong = {"damaged": [], "mended": [], "right": []}
+    for name, case in channels.items():
+        source, row = last_connectors(box, name)
+        codes = [each["code"] for each in source["warnings"] + row["warnings"]]
+        output = written(box, name)
+        has_failed = row["status"] == "ERROR" and case.code in codes
+        has_status = has_failed if case.code else row["status"] == "SENT"
+        has_output = bool(output) if case.output is None else output == case.output
+        if not has_status or not has_output:
             kind = "damaged" if case.code else "mended" if case.is_mended else "right"
-            if not is_right:
-                wrong[kind].append(
-                    (
-                        case.code,
-                        case.step[-80:],
-                        case.template,
-                        row.get("warningCodes"),
-                        output[:99],
-                    )
-                )
+            wrong[kind].append((case.code, case.step[-80:], case.template, codes, output[:99]))
 
     for kind, found in wrong.items():
         print(*(f"{kind}: {each}\n" for each in found), sep="", end="")
@@ -296,7 +288,7 @@ def only_the_destinations_that_would_send_the_damage_fail(box):
     box.serve(file)
     box.send("c", PATIENT.encode())
 
-    rows = destinations_of(box, "c")
+    rows = box.engine.messages("c")[0]["connectorMessages"][1:]
     expect(
         ([row["status"] for row in rows], written(box, "c")), (["ERROR", "SENT", "ERROR"], "id=7")
     )
@@ -352,7 +344,7 @@ def a_word_from_outside_the_message_arrives_even_after_a_restart(box):
         (box.folder / name).unlink()
     box.serve()
     for name in steps:
-        destinations_of(box, name)
+        box.wait_for(name, queued=0)
     expect({name: written(box, name) for name in steps}, dict.fromkeys(steps, MASS))
 
     with Session(box.data) as session:

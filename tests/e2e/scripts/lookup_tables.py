@@ -50,7 +50,15 @@ def commands(w):
     w.run("lookup", *csv, "--merge", stdin='key,value\r\nU,"a,""b"""\r\nM,m\r\n')
     w.run("lookup", "remove", "Sex", "F")
     expect(rows(w, "Sex"), {"M": "m", "U": 'a,"b"'})
-    expect(w.output("lookup", "export", "Sex", "--csv"), 'key,value\nM,m\nU,"a,""b"""\n')
+    exported = '"key","value"\r\n"M","m"\r\n"U","a,""b"""\r\n'
+    expect(w.output("lookup", "export", "Sex", "--csv"), exported)
+
+    w.run("lookup", "import", "-", "--table", "Signs", stdin="+,=1+1\n")
+    guarded = w.output("lookup", "export", "Signs", "--csv")
+    expect(guarded, '"key","value"\r\n"\'+","\'=1+1"\r\n')
+    w.run("lookup", "import", "-", "--table", "Signs", "--replace", stdin=guarded)
+    assert '"=1+1"' in w.output("lookup", "export", "Signs")
+    w.run("lookup", "delete", "Signs")
     w.run("lookup", "set", "Sex", "X", " padded ")
     w.run("lookup", "export", "Sex", "--csv", code=1)
     w.run("lookup", "remove", "Sex", "X")

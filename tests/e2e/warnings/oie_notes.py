@@ -70,6 +70,7 @@ IN_A_RUN = [
     ("oie-response", out("new Response(«¦Status.SENT, »'a').getStatus()"), "SENT"),
     ("oie-utility-result", "«XmlUtil.decode('a &amp; b');¦»", None),
     ("oie-xml-assignment", XML + "x.c[0].«*[0] = '3'¦setChildren('3')»;" + out("x.c"), "3"),
+    ("oie-xml-assignment", XML + "x.c = «null¦''»;" + out("'[' + x.c + ']'"), "[]"),
     ("oie-xml-attribute", XML + out("x.@b.«toXMLString¦toString»()"), "1"),
     ("oie-xml-method", XML + out("x.c«¦.toString()».replace('2', '3')"), "3"),
     ("oie-xml-parsing", "«new XML(' <a></a>');¦»", None),
