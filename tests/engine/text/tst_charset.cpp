@@ -86,7 +86,7 @@ private Q_SLOTS:
             const QByteArray streamed = readAll(source).value();
             const bool isMalformed = QByteArrayView(text).contains("\ufffd");
             QCOMPARE(isMalformed ? charset.fromUtf8(streamed) : streamed,
-                     isMalformed ? bytes : text);
+                     isMalformed ? bytes : QByteArray(text));
 
             CharsetDecoder decoder(charset);
             QByteArray byteByByte;
