@@ -342,7 +342,7 @@ std::vector<DiagnosticType> deliveryWarningRows()
          .category = DiagnosticCategory::Message,
          .meaning = "A receiver has taken the message, but its response is incomplete or "
                     "cannot be decoded.",
-         .texts = {{"bytes", "The response has bytes that are invalid in its encoding (U+FFFD)."},
+         .texts = {{"bytes", "The response has bytes that are invalid in its encoding."},
                    {"tls",
                     "The response may be incomplete: TLS ended without its closing message."},
                    {"unread",

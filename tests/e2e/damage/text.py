@@ -154,7 +154,7 @@ class Channel:
                 str(value)
                 for row in message["connectorMessages"]
                 for key, value in row.items()
-                if "error" in key.lower()
+                if key in ("errors", "warningCodes")
             )
             for message in box.engine.messages(self.name)
         ]
@@ -273,7 +273,7 @@ def no_receiver_gets_garbled_text(box):
             "in JSON": Case(
                 Channel(template='{"a":"${JsonUtil.escape($message.rawData)}"}'), LATIN, invalid
             ),
-            "HL7 as XML": Case(Channel(outbound="XML"), LATIN, invalid),
+            "HL7 as XML": Case(Channel(outbound="XML"), LATIN, "invalid-bytes"),
             "other encoding": Case(Channel(writes="UTF-16"), LATIN, invalid),
             "undeclared UTF-8": Case(Channel("http", step=COPY_NAME), UTF8, "PID-5 in UTF-8"),
             "relayed UTF-8": Case(Channel("http"), UTF8, UTF8),
@@ -295,7 +295,9 @@ def no_receiver_gets_garbled_text(box):
                 "NTE-3 has characters",
             ),
             "unmappable in a script": Case(
-                Channel(step="new java.lang.String('≥').getBytes('US-ASCII');"), UTF8, "US-ASCII"
+                Channel(step="new java.lang.String('≥').getBytes('US-ASCII');"),
+                UTF8,
+                "replaced-characters",
             ),
             "batch": Case(
                 Channel("file", **batch, **new),

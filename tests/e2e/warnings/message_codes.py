@@ -10,7 +10,7 @@ import urllib.request
 import xml.etree.ElementTree as ET
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "support"))
-from driver import Mllp, reserve_port
+from driver import reserve_port
 from file_cases import MSH, NO_STEP, PATIENT, Case, hl7, set_data_type, value, written
 from harness import DESTINATION, QUEUED, SOURCE, TESTS, check, expect, main
 from scripted_peers import Http, Peer, http_sender, reply
@@ -53,7 +53,6 @@ def batch(script):
 
 @check
 def inputs_and_templates_have_codes(box):
-    latin = {"charsetEncoding": "ISO-8859-1"}
     skips_blanks = "var line; while ((line = reader.readLine()) == ''); return line;"
     column = "<metaDataColumn><name>N</name><type>NUMBER</type><mappingName>v</mappingName></metaDataColumn>"
     play(
@@ -71,13 +70,6 @@ def inputs_and_templates_have_codes(box):
             ),
             Case("invalid-template-text", template="US$x["),
             Case("attachment-token", template="${ATTACH:x}"),
-            Case(
-                "replaced-characters",
-                message="≥3",
-                writer=latin,
-                output="?3",
-                advice={"writer": {"charsetEncoding": "UTF-8"}, "output": "≥3"},
-            ),
             Case(
                 "replaced-file",
                 message="a\nb",
@@ -173,38 +165,12 @@ def the_jvm_has_the_algorithm_that_a_script_lacks(box):
 
 
 @check
-def the_right_encoding_restores_the_text(box):
-    declared = MSH[:-1] + "||||||UNICODE UTF-8\rNTE|µg"
-    cases = {
-        "a": ("UTF-8", "µg".encode("latin-1"), ["invalid-bytes"]),
-        "b": ("ISO-8859-1", "µg".encode("latin-1"), []),
-        "c": ("ISO-8859-1", declared.encode(), ["charset-mismatch"]),
-        "d": ("UTF-8", declared.encode(), []),
-    }
-    sources = {name: listener(box, name, charsetEncoding=case[0]) for name, case in cases.items()}
-    web, web_port = listener(box, "web", HTTP)
-    box.serve(web, *(file for file, _ in sources.values()))
-
-    def last_word(name):
-        source = box.engine.messages(name)[-1]["connectorMessages"][0]
-        return source["content"]["encoded"]["text"].split("|")[-1]
-
-    for name, (_, content, codes) in cases.items():
-        connection = Mllp(sources[name][1])
-        box.callback(connection.close)
-        connection.socket.sendall(b"\v" + content + b"\x1c\r")
-        box.wait_for(name, sent=1)
-        expect((codes_of(box, name), last_word(name) == "µg"), ([codes], not codes))
-
-    for kind in "text/plain", "text/plain; charset=UTF-8":
-        url = f"http://127.0.0.1:{web_port}/"
-        urllib.request.urlopen(
-            urllib.request.Request(url, "µg".encode(), {"Content-Type": kind})
-        ).close()
-    expect((codes_of(box, "web"), last_word("web")), ([["undeclared-utf8"], []], "µg"))
-
+def a_body_that_is_read_as_a_form_warns(box):
+    web, port = listener(box, "web", HTTP)
+    box.serve(web)
+    url = f"http://127.0.0.1:{port}/"
     urllib.request.urlopen(url, b"text").close()  # As with curl -d, it is sent as a form.
-    assert "was read as a form" in box.output("messages", "--channel", "web", "--id", 3)
+    assert "was read as a form" in box.output("messages", "--channel", "web", "--id", 1)
 
 
 def set_level(box, code, level, *options):

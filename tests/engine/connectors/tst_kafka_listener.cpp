@@ -30,7 +30,7 @@ private Q_SLOTS:
         KafkaWorker worker(*m_kafka);
         QVERIFY(worker.pipeline.deploy());
         QTRY_COMPARE_WITH_TIMEOUT(m_kafka->committed("g", "adt"), 5, pollTimeoutMs);
-        QCOMPARE(worker.delivered(), "é a\xff last");
+        QCOMPARE(worker.delivered(), "é last"); // The destination cannot take the kept byte.
 
         for (const MessageId id : {2, 3}) {
             QVERIFY(worker.source(id).status == MessageStatus::Error);
