@@ -7,6 +7,7 @@
 #include "engine/channel/attachment/attachment_tokens.h"
 #include "engine/channel/preview/simulated_connectors.h"
 #include "engine/model/errors/error_text.h"
+#include "engine/model/settings/encoding_setting.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -159,7 +160,7 @@ private:
             ? !isQueueSetting(path)
             : !configured || configured->text.contains('$');
         if (sent.children.empty() && isWanted)
-            add(path, sent.text);
+            add(path, isEncodingAsDeclared(sent) ? QByteArray("As declared") : sent.text);
         QHash<QByteArray, int> counts;
         for (const PropertyTree &child : sent.children) {
             const int number = ++counts[child.name];

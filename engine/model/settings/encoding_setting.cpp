@@ -9,17 +9,23 @@ constexpr const char *asDeclaredAttribute = "asDeclared";
 
 } // namespace
 
+bool isEncodingAsDeclared(const PropertyTree &element)
+{
+    // The HTTP connectors, whose setting is `charset`, have UTF-8 as their default.
+    const QByteArrayView defaultValue = element.name == "charset" ? "UTF-8" : defaultEncoding;
+
+    // Someone who writes another name into the file means that one.
+    return element.attribute(asDeclaredAttribute) == "true"
+        && element.text.trimmed() == defaultValue;
+}
+
 QByteArray encodingValue(const PropertyTree &properties, QByteArrayView key,
                          const QByteArray &defaultValue)
 {
     const PropertyTree *element = properties.find(key);
     if (element == nullptr)
         return defaultValue;
-
-    // Someone who writes another name into the file means that one.
-    const bool isAsDeclared = element->attribute(asDeclaredAttribute) == "true"
-        && element->text.trimmed() == defaultValue;
-    return isAsDeclared ? QByteArray(encodingAsDeclared) : element->text;
+    return isEncodingAsDeclared(*element) ? QByteArray(encodingAsDeclared) : element->text;
 }
 
 void setEncodingValue(PropertyTree &properties, QByteArrayView key, const QByteArray &value,

@@ -18,6 +18,8 @@ inline constexpr const char *defaultEncoding = "DEFAULT_ENCODING";
 /// The key of an HTTP Listener's Request encoding.
 inline constexpr const char *requestEncodingKey = "pluginProperties/millrace.RequestEncoding/name";
 
+/// Returns whether `element` is an Encoding with the value As declared.
+bool isEncodingAsDeclared(const PropertyTree &element);
 /// Returns the value of the setting `key`, whose default is `defaultValue`.
 QByteArray encodingValue(const PropertyTree &properties, QByteArrayView key,
                          const QByteArray &defaultValue = defaultEncoding);

@@ -10,8 +10,10 @@
 #include "ui/workspace/lookup/lookup_tables_page.h"
 
 #include <QAction>
+#include <QDialog>
 #include <QLineEdit>
 #include <QListWidget>
+#include <QPlainTextEdit>
 #include <QTableWidget>
 #include <QUndoStack>
 
@@ -170,6 +172,16 @@ private Q_SLOTS:
         m_page->recover(state);
         QVERIFY(waitForIdle() && m_page->isModified() && save());
         QCOMPARE(stored().front().values.first(), u"f"_s);
+    }
+
+    void asksForTheEncodingOfAFile()
+    {
+        m_page->importFile(m_workspace->file(u"Names.csv"_s, "a,M\xfcller\n"));
+        auto *question = m_page->findChild<QDialog *>(u"encodingQuestion"_s);
+        QVERIFY(question && !m_page->isModified());
+        QCOMPARE(question->findChild<QPlainTextEdit *>()->toPlainText(), u"a,Müller"_s);
+        question->accept();
+        QCOMPARE(rows()->item(0, 1)->text(), u"Müller"_s);
     }
 
     void importsEditsAndExportsALargeTable()
