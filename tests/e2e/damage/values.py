@@ -246,8 +246,8 @@ def play(box, cases):
         source, row = last_connectors(box, name)
         codes = [each["code"] for each in source["warnings"] + row["warnings"]]
         output = written(box, name)
-        has_failed = row["status"] == "ERROR" and case.code in codes
-        has_status = has_failed if case.code else row["status"] == "SENT"
+        has_failed = row["status"] == "Error" and case.code in codes
+        has_status = has_failed if case.code else row["status"] == "Sent"
         has_output = bool(output) if case.output is None else output == case.output
         if not has_status or not has_output:
             kind = "damaged" if case.code else "mended" if case.is_mended else "right"

@@ -119,11 +119,8 @@ class OutgoingSettings(unittest.TestCase):
             b"ward/1", b"../x", b"../data/other.db%00", b"@../attached@", b"ward/1.hl7/2", b"2"
         )
         self.assertFalse((self.folder / "x.hl7").exists())
-        self.assert_outcome(sent=2, error=4)
-        self.assertEqual(
-            sorted(self.folder.rglob("*.hl7")),
-            [self.folder / "out/2.hl7", self.folder / "out/ward/1.hl7"],
-        )
+        self.assert_outcome(sent=1, error=5)
+        self.assertEqual(sorted(self.folder.rglob("*.hl7")), [self.folder / "out/2.hl7"])
 
     def test_content_cannot_forge_a_frame(self):
         self.addCleanup(socket.create_server(("127.0.0.1", self.peer)).close)

@@ -111,7 +111,7 @@ def syntax_errors_do_not_replace_the_message(box):
 
 @check
 def strings_behave_as_in_java(box):
-    template = "$v.getBytes('UTF-8').size() $v.startsWith('b',1) $v.contentEquals('abc') $v.indexOf(98) $n.isBlank() $n.strip().length() ${unset}"
+    template = "$v.getBytes('UTF-8').size() $v.startsWith('b',1) $v.contentEquals('abc') $v.indexOf(98) $n.isBlank() $n.strip().length() $unset"
     box.serve(
         box.channel(
             "c",
@@ -120,7 +120,7 @@ def strings_behave_as_in_java(box):
         )
     )
     box.send("c", b"x")
-    expect((box.folder / "c.out").read_text(), "3 true true 1 false 1 ${unset}")
+    expect((box.folder / "c.out").read_text(), "3 true true 1 false 1 $unset")
 
 
 @check
@@ -312,7 +312,7 @@ def a_queued_message_is_not_sent_with_the_text_of_its_template_after_a_restart(b
     templates = {
         "method": "${d.getYear()}",
         "property": "$!{d.year}",
-        "text": "${d} ${d.toString().substring(0, 4)} ${s.getYear()}",
+        "text": "${d} ${d.toString().substring(0, 4)} $!{s.getYear()}",
         "data": "${o.z} ${o.a[1].b} $!{o.none}#foreach($x in $list)$x#end",
     }
     queue = QUEUED | {"regenerateTemplate": True}
@@ -327,7 +327,7 @@ def a_queued_message_is_not_sent_with_the_text_of_its_template_after_a_restart(b
         box.wait_for(name, error=1, queued=0)
         assert "keeps only the text of this object" in str(box.engine.messages(name))
         assert not (box.folder / f"{name}.out").exists()
-    for name, text in ("text", "2026-01-02 2026 ${s.getYear()}"), ("data", "Zoe c xy"):
+    for name, text in ("text", "2026-01-02 2026 "), ("data", "Zoe c xy"):
         box.wait_for(name, sent=1)
         expect((box.folder / f"{name}.out").read_text(), text)
 

@@ -142,8 +142,8 @@ def parsed_numbers_and_helpers_in_loops_leave_a_note(box):
 def tags_in_a_field_are_reported_unless_they_were_received(box):
     step = "msg.PID['PID.2']['PID.2.1'] = msg.PID['PID.3']['PID.3.1'].toString();"
     fields = "7^^^H~8^^^S", "^^^H~^^^S", "7", "<b>7</b>", "</PID.3.1>"
-    warnings = source_warnings(box, step, *(HL7 % each for each in fields))
-    expect(["[0]" in each for each in warnings], [True, True, False, False, False])
+    warnings = preview_warnings(box, hl7_channel(box, step), *(HL7 % each for each in fields))
+    expect(["XML tags" in str(each) for each in warnings], [True, True, False, False, False])
 
 
 @check
