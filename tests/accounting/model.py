@@ -100,7 +100,7 @@ class Outcome:
 def render(template, text):
     """Returns the template's result, or None if it fails."""
     if template is Template.UNSET_VARIABLE:
-        return text + "ZUN|${neverSet}\r"
+        return None if "ZOP|" in text else text
     if template is Template.REPEAT_OPTIONAL_SEGMENT:
         return text + text[text.index("ZOP|") :] if "ZOP|" in text else None
     return text
@@ -248,9 +248,7 @@ class Model:
             statuses.add("ERROR")  # AMQP text must be valid.
         if Answer.CORRUPT_GZIP in answers or Answer.CUT_BODY in answers:
             statuses.add("ERROR")  # The promise is only that the request is not repeated.
-        is_doubtful = destination.template is Template.UNSET_VARIABLE or leaves_token(
-            destination, text
-        )
+        is_doubtful = leaves_token(destination, text)
         return Outcome(
             statuses, content, is_taken, is_doubtful, special_rule(destination, answers, content)
         )

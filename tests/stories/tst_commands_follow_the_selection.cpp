@@ -185,7 +185,7 @@ private Q_SLOTS:
     {
         const auto choose = [this](const ChannelId &channel, const QString &level) {
             QMenu menu(m_user->window());
-            addDiagnosticActions(&menu, diagnosticNamed("unset-variable"), channel,
+            addDiagnosticActions(&menu, diagnosticNamed("invalid-template-text"), channel,
                                  engine().configuration(), m_user->window()->documents(),
                                  std::bind_front(&MainWindow::navigateTo, m_user->window()));
             menu.findChild<QAction *>(u"level."_s + level)->trigger();
@@ -202,12 +202,12 @@ private Q_SLOTS:
         m_user->keepScreen("level-fail");
         QCOMPARE(setting() + saved(), QString());
         QVERIFY(m_user->click("editorSave") && waitForIdle());
-        QCOMPARE(saved(), u"unset-variable=fail"_s);
+        QCOMPARE(saved(), u"invalid-template-text=fail"_s);
 
         QVERIFY(choose({}, u"fail"_s));
         QCOMPARE(setting(), QString());
         QVERIFY(m_user->click("confirmFailLevel") && waitForIdle());
-        QCOMPARE(setting(), u"unset-variable=fail"_s);
+        QCOMPARE(setting(), u"invalid-template-text=fail"_s);
     }
 
     void aRestoredWorkspaceIsReleased()

@@ -595,7 +595,8 @@ def an_address_is_read_as_the_connector_reads_it(box):
     box.run("deploy", "--channel", "lab")
     assert "plain.invalid" in box.output("endpoints")
     box.send("lab", b"x")
-    box.wait_for("lab", error=1, sent=1)
+    box.wait_for("lab", error=2, sent=0)
+    assert "${unset} has no value" in stored(box), stored(box)
 
 
 @check

@@ -169,13 +169,13 @@ def a_portability_warning_needs_no_message(box):
 @check
 def the_level_fail_survives_a_pull_and_is_named_at_a_push(box):
     prepare(box, "good")
-    box.run("warnings", "--channel", box.name, "--set", "unset-variable=fail")
+    box.run("warnings", "--channel", box.name, "--set", "invalid-template-text=fail")
     box.edit_there("description", "theirs")
     box.do("pull")
     exported = box.output("export", "--channel", box.name)
-    assert "theirs" in exported and "unset-variable=fail" in exported
+    assert "theirs" in exported and "invalid-template-text=fail" in exported
     box.edit_here("description", "ours")
-    assert "OIE ignores the level Fail of unset-variable" in box.do("push")
+    assert "OIE ignores the level Fail of invalid-template-text" in box.do("push")
 
 
 @check

@@ -273,7 +273,7 @@ def commands_name_the_channels_that_they_leave_behind(box):
 
 
 def is_sent(box, peer):
-    """Sends a message that gets the warning unset-variable."""
+    """Sends a message that gets the warning invalid-template-text."""
     before = len(peer.received)
     box.send_all("out", "a")
     return len(peer.received) > before
@@ -292,10 +292,10 @@ def changes_at_deployment(box, peer, *options):
 @check
 def the_level_fail_is_deployed_and_exported(box):
     peer = Peer(box, Http, reply(200))
-    box.serve(sender(box, peer, "${mnr}"))
-    changes_at_deployment(box, peer, "--set", "unset-variable=fail")
+    box.serve(sender(box, peer, "$mnr[x"))
+    changes_at_deployment(box, peer, "--set", "invalid-template-text=fail")
     (strict,) = box.files([box.output("export", *OUT)])
-    changes_at_deployment(box, peer, "--set", "unset-variable=off")
+    changes_at_deployment(box, peer, "--set", "invalid-template-text=off")
     assert "millrace.warningLevels" not in box.output("export", *OUT)
 
     box.data = box.folder / "server"
@@ -307,19 +307,19 @@ def the_level_fail_is_deployed_and_exported(box):
 @check
 def a_channel_leaves_an_inherited_or_older_fail_at_its_deployment(box):
     peer = Peer(box, Http, reply(200))
-    box.serve(sender(box, peer, "${mnr}"))
-    assert b"--yes" in box.run("warnings", "--set", "unset-variable=fail", code=1).stderr
+    box.serve(sender(box, peer, "$mnr[x"))
+    assert b"--yes" in box.run("warnings", "--set", "invalid-template-text=fail", code=1).stderr
     assert is_sent(box, peer)
     for setting in (
-        "unset-variable=fail",
-        "out/unset-variable=fail",
+        "invalid-template-text=fail",
+        "out/invalid-template-text=fail",
     ):  # Version 1.4 wrote the second.
         box.run("settings", "--set", "warningLevels=" + setting, "--yes")
         assert not is_sent(box, peer)
-        changes_at_deployment(box, peer, "--set", "unset-variable=warn")
-        changes_at_deployment(box, peer, "--set", "unset-variable=fail")
-        box.serve(sender(box, peer, "${mnr}"))
-    changes_at_deployment(box, peer, "--reset", "unset-variable")
+        changes_at_deployment(box, peer, "--set", "invalid-template-text=warn")
+        changes_at_deployment(box, peer, "--set", "invalid-template-text=fail")
+        box.serve(sender(box, peer, "$mnr[x"))
+    changes_at_deployment(box, peer, "--reset", "invalid-template-text")
 
 
 if __name__ == "__main__":

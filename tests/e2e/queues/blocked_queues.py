@@ -187,7 +187,7 @@ def resolving_takes_nothing_out(box):
 
 @check
 def resolving_a_warning_keeps_the_message_in_its_queue(box):
-    box.start("bad", content="${text} ${unset}")
+    box.start("bad", content="bad US$x[")
     until(lambda: box.row(1).get("sendAttempts"), "the refusal")
     done = box.run("resolve", "--channel", "lab", "--note", "Seen", "--id", 1)
     expect(json.loads(done.stdout), {"done": 1})

@@ -38,7 +38,7 @@ def found(box, query):
 
 def correct_the_typo(box):
     with EditorSession(box.data) as session:
-        session.replace_in_channel("out", "${mnr}", "corrected")
+        session.replace_in_channel("out", "$mnr[x", "corrected")
     box.run("deploy", "--channel", "out")
 
 
@@ -58,23 +58,25 @@ def resend(box, number, *options):
 
 @check
 def resolving_warnings_leaves_failures_open(box):
-    sender = http_sender(Peer(box, Http, reply(500)), content="${mnr}")
+    sender = http_sender(Peer(box, Http, reply(500)), content="$mnr[x")
     box.serve(box.channel("out", destination=sender))
     box.send_all("out", ["a", "b"])
     box.send_all("out", ["c"], warnings=[MISMATCH])
-    everything = [("", 1, 3), ("charset-mismatch", 0, 1), ("unset-variable", 1, 3)]
+    everything = [("", 1, 3), ("charset-mismatch", 0, 1), ("invalid-template-text", 1, 3)]
     expect(groups(box), everything)
 
-    key = box.json("errors", "--channel", "out", "--query", "cause:unset-variable")[0]["cause"]
+    key = box.json("errors", "--channel", "out", "--query", "cause:invalid-template-text")[0][
+        "cause"
+    ]
     expect(resolve(box, "--query", "cause:" + key), 3)
     expect((warned(box), groups(box)), (1, everything[:2]))
-    expect(groups(box, "--query", "has:resolved-warning"), [("unset-variable", 1, 0)])
-    expect(found(box, "has:warning cause:unset-variable"), [])
-    expect(found(box, "warning:mnr note:phoned -cause:charset-mismatch"), [1, 2])
+    expect(groups(box, "--query", "has:resolved-warning"), [("invalid-template-text", 1, 0)])
+    expect(found(box, "has:warning cause:invalid-template-text"), [])
+    expect(found(box, "warning:template note:phoned -cause:charset-mismatch"), [1, 2])
     row = box.engine.messages("out")[0]["connectorMessages"][1]
     expect(
         [row["warningCodes"], row["warningsResolved"], row["warningNote"]],
-        [["unset-variable"], [True], "Phoned"],
+        [["invalid-template-text"], [True], "Phoned"],
     )
 
     for selection in ("--query", "has:warning has:failure"), ("--all", "--warnings"):
@@ -82,7 +84,7 @@ def resolving_warnings_leaves_failures_open(box):
         expect((warned(box), outcomes(box)), (0, ["failed"] * 3))
         expect(resolve(box, "--all", "--reopen"), 3)
         expect(groups(box), everything)
-    expect(resolve(box, "--query", "warning:mnr"), 3)
+    expect(resolve(box, "--query", "warning:template"), 3)
     expect(groups(box), everything[:2])
     resolve(box, "--all", "--reopen")
     events = box.output("events")
@@ -100,7 +102,7 @@ def resolving_warnings_leaves_failures_open(box):
 def a_copy_resolves_what_it_has_delivered_without_the_warning(box):
     peers = Peer(box, Http, OK), Peer(box, Http, OK)
     box.serve(
-        chain(box, *(destination(box, http_sender(each, content="${mnr}")) for each in peers))
+        chain(box, *(destination(box, http_sender(each, content="$mnr[x")) for each in peers))
     )
     box.send_all("out", "a")
     resend(box, 1)
@@ -108,10 +110,10 @@ def a_copy_resolves_what_it_has_delivered_without_the_warning(box):
 
     correct_the_typo(box)
     resend(box, 1, "--destination", 1)
-    expect(groups(box), [("unset-variable", 2, 2)])
+    expect(groups(box), [("invalid-template-text", 2, 2)])
     peers[1].answer = reply(500)
     resend(box, 1, "--destination", 2)
-    expect(groups(box), [("", 2, 1), ("unset-variable", 2, 2)])
+    expect(groups(box), [("", 2, 1), ("invalid-template-text", 2, 2)])
 
     accept(*peers)
     reprocess(box, "--stored-content")
@@ -123,7 +125,7 @@ def a_copy_resolves_what_it_has_delivered_without_the_warning(box):
 def a_warning_of_the_source_needs_all_destinations(box):
     direct, queued = Peer(box, Http, OK), Peer(box, Http, OK)
     senders = http_sender(direct), http_sender(queued, **QUEUED)
-    step = "if ('${mnr}'.length == 6) destinationSet.removeAllExcept(['D1', 'D2', 'D3']);"
+    step = "if ('$mnr[x'.length == 6) destinationSet.removeAllExcept(['D1', 'D2', 'D3']);"
     box.serve(chain(box, *(destination(box, each) for each in senders), step=step))
     box.send_all("out", "a")
     box.wait_for("out", sent=2)
@@ -139,7 +141,7 @@ def a_warning_of_the_source_needs_all_destinations(box):
 
 @check
 def a_copy_does_not_undo_a_possible_duplicate(box):
-    sender = http_sender(Peer(box, InTurn, [b"", OK, OK]), content="${mnr}", **RETRIES)
+    sender = http_sender(Peer(box, InTurn, [b"", OK, OK]), content="$mnr[x", **RETRIES)
     box.serve(box.channel("out", destination=sender))
     box.send_all("out", "a")
     correct_the_typo(box)
@@ -159,7 +161,7 @@ def a_copy_does_not_resolve_what_was_noticed_on_receipt(box):
 @check
 def a_queued_message_stays_resolved_until_it_gets_another_warning(box):
     peer = Peer(box, Http, reply(503))
-    sender = http_sender(peer, content="${mnr}", regenerateTemplate=True, **QUEUED)
+    sender = http_sender(peer, content="$mnr[x", regenerateTemplate=True, **QUEUED)
     box.serve(box.channel("out", destination=sender, settings={"removeContentOnCompletion": True}))
     box.send_all("out", "a")
     until(lambda: warned(box) == 1, "the first attempt")
@@ -182,7 +184,7 @@ def a_queued_message_stays_resolved_until_it_gets_another_warning(box):
 @check
 def a_queue_does_not_resolve_a_reopened_warning_again(box):
     peer = Peer(box, Http, reply(503))
-    file = box.channel("out", destination=http_sender(peer, content="${mnr}", **QUEUED))
+    file = box.channel("out", destination=http_sender(peer, content="$mnr[x", **QUEUED))
     box.serve(file)
     box.send_all("out", "a")
     until(lambda: warned(box) == 1, "the first attempt")
@@ -196,36 +198,38 @@ def a_queue_does_not_resolve_a_reopened_warning_again(box):
     until(lambda: len(peer.received) > count + 1, "an attempt without an answer")
     accept(peer)
     box.wait_for("out", sent=1)
-    expect(groups(box), [("possible-duplicate", 1, 1), ("unset-variable", 1, 1)])
+    expect(groups(box), [("invalid-template-text", 1, 1), ("possible-duplicate", 1, 1)])
 
 
 def level(box, *options):
     return next(
-        row["level"] for row in box.json("warnings", *options) if row["code"] == "unset-variable"
+        row["level"]
+        for row in box.json("warnings", *options)
+        if row["code"] == "invalid-template-text"
     )
 
 
 @check
 def a_channel_overrides_the_level_of_the_workspace(box):
     peer = Peer(box, Http, OK)
-    box.serve(box.channel("out", destination=http_sender(peer, content="${mnr}")))
+    box.serve(box.channel("out", destination=http_sender(peer, content="$mnr[x")))
     xml = box.output("export", "--channel", "out")
-    box.run("warnings", "--channel", "out", "--set", "unset-variable=off")
-    box.run("warnings", "--set", "unset-variable=fail", "--yes")
+    box.run("warnings", "--channel", "out", "--set", "invalid-template-text=off")
+    box.run("warnings", "--set", "invalid-template-text=fail", "--yes")
     box.send_all("out", "a")
     expect((outcomes(box), found(box, "has:warning")), (["delivered"], []))
     expect(box.output("export", "--channel", "out"), xml)
-    assert "level of unset-variable in channel out" in box.output("events")
+    assert "level of invalid-template-text in channel out" in box.output("events")
 
     for arguments, reason in (
-        (("warnings", "--set", "unset-varaible=off"), "no warning with the code"),
-        (("warnings", "--reset", "unset-varaible"), "no warning with the code"),
-        (("warnings", "--set", "unset-variable=loud"), "CODE=off"),
+        (("warnings", "--set", "invalid-tempalte-text=off"), "no warning with the code"),
+        (("warnings", "--reset", "invalid-tempalte-text"), "no warning with the code"),
+        (("warnings", "--set", "invalid-template-text=loud"), "CODE=off"),
         (("warnings", "--set", "possible-duplicate=fail"), "can only be off or warn"),
         (("settings", "--set", "warningLevels=possible-duplicate=fail"), "can only be off or warn"),
     ):
         assert reason in box.run(*arguments, code=1).stderr.decode(), arguments
-    expect(level(box, "--channel", "out", "--reset", "unset-variable"), "fail")
+    expect(level(box, "--channel", "out", "--reset", "invalid-template-text"), "fail")
     box.run("deploy", "--channel", "out")
     box.send_all("out", "b")
     expect(outcomes(box), ["delivered", "failed"])
@@ -235,9 +239,9 @@ def a_channel_overrides_the_level_of_the_workspace(box):
 def levels_follow_their_channel_and_an_import_must_be_accepted(box):
     file = box.channel("out")
     box.run("import", file)
-    box.run("warnings", "--channel", "out", "--set", "unset-variable=off")
+    box.run("warnings", "--channel", "out", "--set", "invalid-template-text=off")
     (lax,) = box.files([box.output("export", "--all")])
-    box.run("settings", "--set", "warningLevels=out/unset-variable=fail", "--yes")
+    box.run("settings", "--set", "warningLevels=out/invalid-template-text=fail", "--yes")
     assert b"warningLevels" in box.run("import", "--replace", lax, code=None).stderr
     expect(level(box, "--channel", "out"), "fail")
     box.run("import", "--replace", "--accept", "all", lax)

@@ -336,7 +336,7 @@ void tst_SettingsPages::warningLevelsAreClonedAndReset()
 
     const ChannelId id = channels.idOf(u"Strict"_s);
     WorkspaceSettings settings = engine.configuration().workspaceSettings();
-    settings.warningLevels = withLevel({}, id, "unset-variable", DiagnosticLevel::Fail);
+    settings.warningLevels = withLevel({}, id, "invalid-template-text", DiagnosticLevel::Fail);
     QVERIFY(await(engine.configuration().saveWorkspaceSettings(settings, Unconditional())));
     maker.clone(id);
     QVERIFY(waitForIdle());
