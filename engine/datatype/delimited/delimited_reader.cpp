@@ -135,7 +135,9 @@ QByteArray withoutCr(const QByteArray &text)
 
 bool hasCrRecords(QByteArrayView text, const DelimitedFormat &format)
 {
-    if (format.recordDelimiter != "\n" || !text.contains('\r') || text.contains("\r\n"))
+    if (format.recordDelimiter != "\n" || !text.contains('\r'))
+        return false;
+    if (text.endsWith('\n') || text.contains("\r\n"))
         return false;
 
     // A quoted value may have either kind of line break.

@@ -12,6 +12,7 @@ import urllib.request
 import xml.etree.ElementTree as ET
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "support"))
+from as4_partner import Partner, connect
 from driver import reserve_port, until
 from harness import FAST_POLLING, SOURCE, TESTS, apply_settings, check, expect, main
 from warning_checks import HTTP, local_source
@@ -320,19 +321,18 @@ def hl7_fields_and_segments_stay_in_place(box):
 
 @check
 def as4_payloads_are_not_joined(box):
-    """The handler and the source map make the message that an AS4 Listener would."""
-    words = {"pattern": "[A-Z]+|[a-z]+"}
-    cases = [
-        Case("two", "RAW", "ONEtwo", "", ["joined-payloads"], **words),
-        Case("right-one", "RAW", "ONE", "ONE", **words),
-        Case("right-notice", "RAW", "ONEtwo", "arrived", template="arrived", **words),
-    ]
-    route = """var parts = String(msg).split(':'), map = new java.util.HashMap();
-        map.put('as4Payloads', parts[1].match(/[A-Z]+|[a-z]+/g));
-        router.routeMessage(parts[0], new RawMessage(parts[1], null, map));"""
-    box.serve(*(case.file(box) for case in cases), box.channel("listener", step=route))
-    box.send_all("listener", [f"{case.name}:{case.message}" for case in cases])
-    judge(box, cases)
+    sender, receiver = Partner.pair(box)
+    connect(sender, receiver, {}, "push")
+    receiver.box.serve(receiver.receiving_channel())
+    # Text beside an attachment is a payload of its own.
+    template = "#if($originalFilename == 'two')note#end" + WHOLE
+    box.serve(sender.receiving_channel(), sender.sending_channel("files", template=template))
+    for name in "one", "two":
+        sender.drop(name, b"document")
+
+    receiver.box.wait_for("in", sent=1, error=1)
+    expect({file.name: file.read_text() for file in receiver.inbox.iterdir()}, {"one": "document"})
+    assert "joined-payloads" in failures(receiver.box, "in")[0]
 
 
 FUNCTIONS = (

@@ -99,7 +99,8 @@ public:
         if (input.variation == Variation::Fewer) {
             complaints.removeIf([&](const QString &text) {
                 return (lost != input.expected.end() && text.endsWith(u"no item for it."))
-                    || text.endsWith(u"merged.") || text.endsWith(u"only blank rows.");
+                    || text.endsWith(u"merged.") || text.endsWith(u"only blank rows.")
+                    || text.contains(u"fewer columns than the header");
             });
         }
         // In place, a target may have become an array. Nothing says which of its items is meant.

@@ -208,7 +208,8 @@ private Q_SLOTS:
         const char id[] = "PID/PID.3/PID.3.1";
         const char type[] = "PID/PID.3/PID.3.5";
         const char two[] = "PID|||~9^^^^SS~1^^^^MR";
-        QCOMPARE(read(id, two), "9 ! PID-3.1 has 2 values; the first was taken.");
+        QCOMPARE(read(id, two),
+                 "9 ! PID-3.1 has 2 values; the first was taken. The identifiers differ.");
         QCOMPARE(read(id, two, First), "9");
         QCOMPARE(read(id, two, All), "9\n1");
         QCOMPARE(read(id, two, Match, type), "1");
@@ -217,7 +218,8 @@ private Q_SLOTS:
         QCOMPARE(read(id, "PID|||9", MatchOrNone, type), "");
         QCOMPARE(read(id, "PID|", Match, type), "");
         QCOMPARE(read(id, "PID|||1^^^^MR~2^^^^MR", Match, type),
-                 "1 ! PID-3.1 has 2 values that meet the condition; the first was taken.");
+                 "1 ! PID-3.1 has 2 values that meet the condition; the first was taken. "
+                 "The identifiers differ.");
         QCOMPARE(read(id, "PID|||~1~\"\""), "1");
         QCOMPARE(read(id, "PID|||^^^^MR~9"),
                  "9 ! PID-3.1 is empty in the first item; a later one was taken.");
@@ -241,7 +243,8 @@ private Q_SLOTS:
         QCOMPARE(
             outcome(header + u"PID|||a^b~c"_s),
             header
-                + u"PID||a^b|a^b~c|a~c\rZPI|a~c ! PID-2: PID-3 has 2 values; the first was taken."_s);
+                + u"PID||a^b|a^b~c|a~c\rZPI|a~c ! PID-2: PID-3 has 2 values; the first was taken. "
+                  "The identifiers differ."_s);
 
         start("JSON", "JSON", u"{}"_s);
         Assignment row = picking(Match, copy("id/value", "v"));
@@ -448,11 +451,11 @@ private Q_SLOTS:
         QCOMPARE(split("1,a,b\n2,a,b\n"), "1! 2?");
         QCOMPARE(split("1,MRN,b\n2,a,b\n"), "1! 2?");
         QCOMPARE(split("mrn;last name;größe\n1;a;b\n"), "m! 1!");
-        QCOMPARE(split("mrn,last name,größe\r1,a,b\r"), "m!");
+        QCOMPARE(split("mrn,last name,größe\r1,a,b\r"), "1");
         QCOMPARE(split("mrn,last name,größe\n"), "");
-        QCOMPARE(split("sep=,\nmrn,last name,größe\n1\nlast name,mrn,größe\n2\n"), "s! 1 2?");
+        QCOMPARE(split("sep=,\nmrn,last name,größe\n1\nlast name,mrn,größe\n2\n"), "1 2?");
         QCOMPARE(split("mrn,last name,größe\n1\n\xEF\xBB\xBFmrn,größe,last name,x\n2\n"), "1 2?");
-        QCOMPARE(split("mrn,last name,größe,x\rA1,a,b,c\r"), "m!");
+        QCOMPARE(split("mrn,last name,größe,x\rA1,a,b,c\r"), "A");
 
         // An older table has only the Column names.
         source.set("transformer/inboundProperties/batchProperties/batchScript", "");
