@@ -624,9 +624,6 @@ Result<ConnectorMessage> storeFailedInput(const CompiledChannel &compiled, const
     const MessageStatus previous = std::exchange(failed.status, MessageStatus::Error);
     failed.setError(ErrorKind::Processing, input.error);
     batch.storeErrors(failed, ErrorKind::Processing);
-    failed.warnings = input.warnings;
-    if (!failed.warnings.isEmpty())
-        batch.storeWarnings(failed);
     batch.updateStatus(failed, previous);
     batch.markProcessed(failed.messageId);
     RETURN_IF_ERROR(compiled.store->commit(std::move(batch), Durability::Durable));

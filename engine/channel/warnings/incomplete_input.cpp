@@ -105,13 +105,13 @@ Result<void> recordInputFailure(const CompiledChannel &compiled, RawMessage inpu
     if (level != DiagnosticLevel::Fail)
         return {};
 
-    input.error = failureText({cause});
+    // The code is not stored as a warning too, which would have to be resolved separately.
+    input.error = u"%1 [%2]"_s.arg(failureText({cause}), QString::fromUtf8(cause.code));
     if (!compiled.storage.enabled) {
         publishSourceError(compiled, input.error);
         return {};
     }
 
-    input.warnings = {cause};
     if (!input.content.isEmpty())
         input.sourceMap.insert(unsplitInputKey, true);
     ASSIGN_OR_RETURN(const ConnectorMessage failed, storeFailedInput(compiled, input));

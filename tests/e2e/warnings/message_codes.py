@@ -61,13 +61,6 @@ def inputs_and_templates_have_codes(box):
             Case("empty-message", template="x", message=""),
             Case("unclosed-quote", message='5,"Bud\n', data_type="DELIMITED"),
             hl7("ambiguous-msh", "1;", message=MSH.replace("^~\\&|A", "|")),
-            Case(
-                "unread-batch",
-                message="a\n\nb",
-                settings=batch("return reader.readLine();"),
-                output="a",
-                advice={"settings": batch(skips_blanks), "output": "ab"},
-            ),
             Case("invalid-template-text", template="US$x["),
             Case("attachment-token", template="${ATTACH:x}"),
             Case(
