@@ -589,7 +589,7 @@ def an_address_is_read_as_the_connector_reads_it(box):
     assert "dotted.invalid" not in box.output("endpoints")
     box.send("lab", b"x")
     box.wait_for("lab", error=1)
-    assert "has ${lab.host}, which has no value" in stored(box), stored(box)
+    assert "${lab.host} has no value" in stored(box), stored(box)
 
     box.run("import", "--replace", sender(box, "http://${labHost}/${unset}"))
     box.run("deploy", "--channel", "lab")

@@ -136,7 +136,7 @@ def on_jvm(create, fill, read, received, is_copied=True):
 
 WAYS |= {
     "own_constructor": named("new (function Ward() {})()", "msg = t.constructor.name;", "Ward"),
-    "sealed": named("Object.seal({a: 1})", "t.b = 2; msg = '' + t.b;", "undefined"),
+    "sealed": named("Object.seal({a: 1})", "t.b = 2; msg = '' + ('b' in t);", "false"),
     "member_of_a_map": named("new Map()", "msg = '' + t.ward;", "4", fill="t.ward = 4;"),
     "fixed_list": named(
         "java.util.Arrays.asList('a')", "try { t.add('b'); } catch (e) { msg = '!'; }", "!"

@@ -57,8 +57,8 @@ MISTAKES = [
         "escape sequence",
     ),
     (
-        r"$c('v', name.replace('\\T\\', '&'));",
-        "<name>${v}</name>",
+        r"$c('v', '<name>' + name.replace('\\T\\', '&') + '</name>');",
+        "${v}",
         "PID-5.1 has an escape sequence",
         "XML",
     ),
@@ -129,7 +129,7 @@ def a_plain_preview_names_the_file_of_each_problem(w):
     failing = w.folder / "failing.hl7"
     failing.write_text(RESULT.replace("Doe", "Roe"))
     said = w.run("preview", "--channel-file", channel, doubtful, failing).stderr.decode()
-    assert f"{doubtful}: warning: Source: The output has “undefined”" in said, said
+    assert f"{doubtful}: error: File: Not sent: MSH-5 has “undefined”" in said, said
     assert f"{failing}: error: Source, transformer, step 1, line 2: " in said, said
     expect(said.count("Unknown"), 1)
 
