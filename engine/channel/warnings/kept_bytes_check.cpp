@@ -38,6 +38,16 @@ bool treeHasReplacementCharacter(const PropertyTree &tree)
         || std::ranges::any_of(tree.children, treeHasReplacementCharacter);
 }
 
+// In UTF-16 and UTF-32 not even the delimiters have been decoded, so no field is what it seems.
+bool startsAsUndecodedWideText(const QByteArray &text)
+{
+    if (text.isEmpty() || uchar(text[0]) < 0x80)
+        return false;
+    constexpr qsizetype fourEscapes = 12;
+    const QByteArray head = text.left(fourEscapes);
+    return hasKeptBytes(head) && withRestoredBytes(head).left(4).contains('\0');
+}
+
 // Judges the texts of one send. The message's inputs are loaded only if a text is suspect.
 class KeptBytesCheck
 {
@@ -160,7 +170,8 @@ void reportKeptBytes(ConnectorMessage &message, const DataType &type, const QByt
                      FilterTransformer::Verdict verdict)
 {
     const bool hasFailed = verdict == FilterTransformer::Verdict::Failed;
-    const bool isParsedWhole = type.serializationKind() == SerializationKind::Json;
+    const bool isParsedWhole = type.serializationKind() == SerializationKind::Json
+        || startsAsUndecodedWideText(content);
     if ((!hasFailed && !isParsedWhole) || !hasKeptBytes(content))
         return;
 

@@ -273,6 +273,11 @@ def no_receiver_gets_garbled_text(box):
             "in JSON": Case(
                 Channel(template='{"a":"${JsonUtil.escape($message.rawData)}"}'), LATIN, invalid
             ),
+            "field of UTF-16": Case(
+                Channel(step="$c('v', msg['PID']['PID.3'].toString());", template="id=${v}"),
+                hl7().encode("utf-16-le"),
+                invalid,
+            ),
             "HL7 as XML": Case(Channel(outbound="XML"), LATIN, "invalid-bytes"),
             "other encoding": Case(Channel(writes="UTF-16"), LATIN, invalid),
             "undeclared UTF-8": Case(Channel("http", step=COPY_NAME), UTF8, "PID-5 in UTF-8"),
