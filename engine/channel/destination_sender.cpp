@@ -233,6 +233,11 @@ Response DestinationSender::callConnector(const PropertyTree &properties, SendRe
     };
 
     allowed = warnIfSet(reattacher.warning());
+    if (*whole) {
+        for (const Diagnostic &warning :
+             checkReattached(m_compiled, m_processing, m_destination, m_message, **whole))
+            allowed = message.warn(warning);
+    }
     const qsizetype earlierWarnings = m_message.warnings.size();
     Response sent;
     if (allowed)

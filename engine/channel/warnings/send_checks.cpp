@@ -100,6 +100,20 @@ public:
         return m_found;
     }
 
+    // Only what the contents of attachments can break is looked for.
+    Diagnostics runOnReattached()
+    {
+        const PropertyTree *payload = m_properties.find(m_outgoing.payloadKey());
+        if (!payload)
+            return {};
+
+        m_check.templateText = m_configured.value(m_outgoing.payloadKey());
+        m_found = m_check.checkValues(payload->text);
+        m_found.removeIf([](const Diagnostic &each) { return !each.is("broken-segment"_code); });
+        checkSyntaxOf(payload->text);
+        return m_found;
+    }
+
 private:
     void checkSetting(const QByteArray &key, const PropertyTree &setting)
     {
@@ -137,7 +151,11 @@ private:
                 m_found += diagnostic("empty-content"_code, {m_check.label});
             return;
         }
+        checkSyntaxOf(content);
+    }
 
+    void checkSyntaxOf(const QByteArray &content)
+    {
         // A token stands for content that is not here.
         if (!hasAttachmentTokens(content)) {
             m_found += m_outgoing.hasXmlPayload() ? OutputCheck::checkMarkup(content)
@@ -261,6 +279,15 @@ Diagnostics checkOutgoing(const CompiledChannel &compiled, const ProcessingConte
 {
     return OutgoingCheck(compiled, processing, destination, message, properties).run()
         + checkJoinedPayloads(destination, message);
+}
+
+Diagnostics checkReattached(const CompiledChannel &compiled, const ProcessingContext &processing,
+                            const Destination &destination, const ConnectorMessage &message,
+                            const PropertyTree &properties)
+{
+    if (destination.connector().discards(properties))
+        return {};
+    return OutgoingCheck(compiled, processing, destination, message, properties).runOnReattached();
 }
 
 std::optional<SendResult> resultOfIgnoredNack(const Destination &destination,

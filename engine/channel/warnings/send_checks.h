@@ -21,6 +21,11 @@ Diagnostics checkOutgoing(const CompiledChannel &compiled, const ProcessingConte
                           const Destination &destination, const ConnectorMessage &message,
                           const PropertyTree &properties);
 
+/// Returns the lines and the syntax that attachments have broken in the payload of `properties`.
+Diagnostics checkReattached(const CompiledChannel &compiled, const ProcessingContext &processing,
+                            const Destination &destination, const ConnectorMessage &message,
+                            const PropertyTree &properties);
+
 /// If `response` is a NACK that has passed as SENT because nothing has validated it, returns what
 /// it says about `message`.
 std::optional<SendResult> resultOfIgnoredNack(const Destination &destination,

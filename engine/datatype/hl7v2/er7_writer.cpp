@@ -6,6 +6,8 @@
 #include "engine/text/xml/part_name.h"
 #include "engine/text/xml/xml_reader.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 #include <array>
 #include <optional>
@@ -26,6 +28,17 @@ QByteArray firstTextOf(QByteArrayView document, QByteArrayView name)
     XmlReader reader(document.sliced(at));
     reader.next();
     return reader.next() == XmlReader::Token::Text ? reader.text().toByteArray() : QByteArray();
+}
+
+// FileUtil.encode() wraps its lines. Those breaks mean nothing, but an escape sequence would be
+// decoded as data.
+bool isWrappedBase64(const QByteArray &value)
+{
+    static const QRegularExpression lines(
+        uR"(\A(?:[^\r\n]*\^)?(?:(?:[A-Za-z\d+/]{76}|[A-Za-z\d+/]{64})\R)*+(?:[A-Za-z\d+/=]{4})*+\s*\z)"_s);
+    constexpr qsizetype shortestLine = 64;
+    const bool hasOneLongWord = value.size() >= shortestLine || value.trimmed().endsWith('=');
+    return hasOneLongWord && QString::fromLatin1(value).contains(lines);
 }
 
 // "PID" is a segment, "PID.3" a field, "PID.3.1" a component and "PID.3.1.2" a subcomponent. As in
@@ -273,10 +286,12 @@ void Er7Writer::escapeEarlierValue()
 {
     const auto [begin, end] = *std::exchange(m_unescapedValue, std::nullopt);
     const QByteArray after = m_out.view().sliced(end).toByteArray();
-    const QByteArray lineBreak = m_escapeCharacter + ".br" + m_escapeCharacter;
     const QByteArray separator = m_escapeCharacter + 'F' + m_escapeCharacter;
 
     QByteArray value = m_out.view().sliced(begin, end - begin).toByteArray();
+    const QByteArray lineBreak = isWrappedBase64(value)
+        ? QByteArray()
+        : QByteArray(m_escapeCharacter + ".br" + m_escapeCharacter);
     value.replace(m_fieldDelimiter, separator).replace("\r\n", "\r").replace('\r', lineBreak);
     if (m_lineFeeds == LineFeeds::EndSegments)
         value.replace('\n', lineBreak);

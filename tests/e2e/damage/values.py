@@ -172,9 +172,11 @@ NOTE = MSH + "PID|1||7\rNTE|1||not%shemolyzed\r"
 ADD = "msg.ZPI.appendChild(<ZPI.{0}><ZPI.{0}.1>{0}</ZPI.{0}.1></ZPI.{0}>);".format
 ID = value("msg.PID['PID.3']['PID.3.1'].toString()")
 BROKEN = "broken-segment"
+WRAPPED = "FileUtil.encode(FileUtil.decode(Array(201).join('A')))"
 HL7 = [
     in_hl7(mends(PATIENT.replace("1||7", "1|a\\F\\b|7"), SET % "'a|b'")),
     in_hl7(mends(PATIENT.replace("1||7", "1|a\\.br\\b|7"), SET % r"'a\r\nb'")),
+    in_hl7(mends(PATIENT.replace("1||7", f"1|{'A' * 200}|7"), SET % WRAPPED)),
     in_hl7(keeps(PATIENT.replace("1||7", "1|A^B~C&D\\F\\|7"), SET % r"'A^B~C&D\\F\\'")),
     in_hl7(keeps(PATIENT[:-1] + "|a|b\r", LAST % "'a|b'")),
     in_hl7(keeps(PATIENT[:-1] + "|a\rNTE|1\r", LAST % r"'a\rNTE|1'")),
@@ -266,7 +268,7 @@ def each_value_arrives_as_it_was_meant_or_fails(box):
 @check
 def a_queue_that_builds_the_content_again_judges_alike(box):
     queued = QUEUED | {"regenerateTemplate": True, "includeFilterTransformer": True}
-    cases = WORDS[2::2] + HL7[8:] + NUMBERS[6:]
+    cases = WORDS[2::2] + HL7[9:] + NUMBERS[6:]
     play(box, [dataclasses.replace(case, writer=case.writer | queued) for case in cases])
 
 
