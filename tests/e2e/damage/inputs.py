@@ -419,11 +419,11 @@ def lookup_files_are_read_or_refused(box):
         done = box.run("lookup", "import", file, "--replace", code=None)
         if done.returncode != 0:
             return done.stderr.decode()
-        return box.output("lookup", "export", "codes", "--csv")
+        return json.loads(box.output("lookup", "export", "codes"))["values"]
 
     clean = "key,value\nF,female\nM,male\n"
     for text in clean, clean.replace("\n", "\r"), "Codes,\n,\n" + clean, "Codes\n" + clean:
-        expect(rows(text), clean)
+        expect(rows(text), {"F": "female", "M": "male"})
     assert "Put the keys first" in rows("value,key\nfemale,F\n")
 
 
