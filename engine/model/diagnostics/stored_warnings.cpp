@@ -25,6 +25,23 @@ constexpr PlainWarning plainWarnings[] = {
     {"In a later acknowledgment "_L1, " Control ID: "_L1, "late-rejection/plain"_code},
 };
 
+// Gives a stored warning whose code or variant is not in the table the one that has its text.
+Diagnostic withKnownCode(Diagnostic stored)
+{
+    if (stored.code == "mapping-table") {
+        stored.code = "unclassified";
+        stored.arguments = {stored.arguments.join(u": "_s)};
+    } else if (stored.code == "object-became-text" && stored.variant == "xml") {
+        stored.code = "member-of-text";
+    } else if (stored.code == "unavailable-in-script" && stored.variant == "class") {
+        stored.code = "mapper-lacks-class";
+    } else {
+        return stored;
+    }
+    stored.variant.clear();
+    return stored;
+}
+
 } // namespace
 
 QJsonObject warningToJson(const Diagnostic &warning)
@@ -43,11 +60,11 @@ QJsonObject warningToJson(const Diagnostic &warning)
 
 Diagnostic warningFromJson(const QJsonObject &object)
 {
-    return {object.value(u"code").toString().toUtf8(), object.value(u"variant").toString().toUtf8(),
-            object.value(u"arguments").toVariant().toStringList(),
-            object.value(u"script").toBool() ? Diagnostic::Origin::Script
-                                             : Diagnostic::Origin::Other,
-            object.value(u"connector").toString()};
+    return withKnownCode(
+        {object.value(u"code").toString().toUtf8(), object.value(u"variant").toString().toUtf8(),
+         object.value(u"arguments").toVariant().toStringList(),
+         object.value(u"script").toBool() ? Diagnostic::Origin::Script : Diagnostic::Origin::Other,
+         object.value(u"connector").toString()});
 }
 
 Diagnostic warningFromPlainText(QString text)

@@ -29,6 +29,18 @@ private Q_SLOTS:
         QCOMPARE(warningsFromStored(storedWarnings(warnings)), warnings);
     }
 
+    void storedWarningsOfDeletedCodesKeepTheirText()
+    {
+        const QStringList texts = textsOf(warningsFromStored(
+            "{\"code\":\"mapping-table\",\"variant\":\"row\",\"arguments\":[\"PID-7\",\"No "
+            "date\"]}\n"
+            "{\"code\":\"object-became-text\",\"variant\":\"xml\"}\n"
+            "{\"code\":\"unavailable-in-script\",\"variant\":\"class\",\"arguments\":[\"a.B\"]}"));
+        QCOMPARE(texts.value(0), u"PID-7: No date"_s);
+        QVERIFY(texts.value(1).contains(u"text of XML"));
+        QVERIFY(texts.value(2).contains(u"class a.B was not found"));
+    }
+
     void nothingIsLost();
     void rejectsInvalidDocuments_data();
     void rejectsInvalidDocuments();
