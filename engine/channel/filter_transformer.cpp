@@ -292,11 +292,10 @@ Result<std::unique_ptr<FilterTransformer>, CompileError> FilterTransformer::crea
     auto inbound = dataTypes.create(transformer.inbound.name, transformer.inbound.properties);
     if (!inbound)
         return CompileError(inbound.error(), origin.name + u", inbound data type"_s);
-    const Er7ReadOptions reading =
-        hl7PropertiesOf(transformer.inbound.name, transformer.inbound.properties).reading;
+    const Hl7v2Properties hl7 = hl7PropertiesOf(transformer.inbound.name,
+                                                transformer.inbound.properties);
     PropertyTree outboundProperties = transformer.outbound.properties;
-    if (!reading.convertLineBreaks && !reading.segmentDelimiter.contains('\n')
-        && transformer.outbound.name == u"HL7V2")
+    if (hl7.readsLineFeedsAsText() && transformer.outbound.name == u"HL7V2")
         outboundProperties.set(Hl7v2Properties::lineFeedsAreTextKey, "true");
     auto outbound = dataTypes.create(transformer.outbound.name, outboundProperties);
     if (!outbound)
@@ -304,7 +303,7 @@ Result<std::unique_ptr<FilterTransformer>, CompileError> FilterTransformer::crea
     self->m_inbound = std::move(*inbound);
     self->m_outbound = std::move(*outbound);
     self->m_outputCheck.templateText = transformer.outboundTemplate;
-    self->m_outputCheck.readDelimiter = reading.segmentDelimiter;
+    self->m_outputCheck.readDelimiter = hl7.reading.segmentDelimiter;
     self->m_outputCheck.writtenDelimiter = hl7PropertiesOf(transformer.outbound.name,
                                                            transformer.outbound.properties)
                                                .writtenDelimiter;

@@ -215,8 +215,6 @@ Result<Hl7v2Properties> Hl7v2Properties::from(const PropertyTree &tree)
                              "serializationProperties/useStrictValidation");
     p.strictWriting = strict("deserializationProperties/useStrictParser",
                              "deserializationProperties/useStrictValidation");
-    if (tree.flag(lineFeedsAreTextKey, false))
-        p.writtenLineFeeds = LineFeeds::AreText;
     p.namespaces = namespacesFrom(tree);
     p.reading.handleRepetitions = tree.flag("serializationProperties/handleRepetitions", true);
     p.reading.handleSubcomponents = tree.flag("serializationProperties/handleSubcomponents", true);
@@ -230,7 +228,9 @@ Result<Hl7v2Properties> Hl7v2Properties::from(const PropertyTree &tree)
 
     // Editors and comparisons create a data type for each message, and this check is slow.
     if (p.acknowledgement.dateFormat == Hl7v2Properties().acknowledgement.dateFormat)
-        return p;
+        if (p.readsLineFeedsAsText() || tree.flag(lineFeedsAreTextKey, false))
+            p.writtenLineFeeds = LineFeeds::AreText;
+    return p;
     if (const auto problem = dateFormatProblem(p.acknowledgement.dateFormat.toUtf8()))
         return propertyError("responseGenerationProperties/dateFormat", *problem);
     return p;

@@ -57,6 +57,12 @@ struct Hl7v2Properties
     Hl7v2AckProperties acknowledgement;
     Hl7v2ValidationProperties validation;
 
+    /// Returns whether a line feed is an ordinary character of the value that it is read in.
+    bool readsLineFeedsAsText() const
+    {
+        return !reading.convertLineBreaks && !reading.segmentDelimiter.contains('\n');
+    }
+
     /// Reads the settings, using defaults for missing elements. Fails with Invalid if the date
     /// pattern is invalid.
     static Result<Hl7v2Properties> from(const PropertyTree &tree);

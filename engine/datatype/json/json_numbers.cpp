@@ -39,8 +39,11 @@ QByteArray scriptSpelling(QByteArrayView number)
     if (isCertainlyScriptSpelling(number))
         return number.toByteArray();
 
-    const double value = number.toDouble();
-    if (std::isinf(value))
+    bool fits = false;
+    const double value = number.toDouble(&fits);
+    const bool isTiny = number.sliced(1).contains('-') || number.startsWith("0.")
+        || number.startsWith("-0.");
+    if (!fits && !isTiny)
         return "null";
     if (value == 0)
         return "0";

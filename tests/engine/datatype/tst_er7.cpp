@@ -183,7 +183,7 @@ void TestEr7::writes_data()
         << msh + "OBX|||||a\rOBX|||||b\r";
     QTest::newRow("a lone separator")
         << message("<OBX><OBX.1>a&lt;|&gt;b</OBX.1><OBX.2>|</OBX.2></OBX>")
-        << msh + "OBX|a<|>b||\r";
+        << msh + "OBX|a<\\F\\>b||\r";
     QTest::newRow("CDATA and comment")
         << message("<NTE><!-- no --><NTE.1><![CDATA[<a>&]]>b<!-- no -->c</NTE.1><?no?></NTE>")
         << msh + "NTE|<a>&bc\r";

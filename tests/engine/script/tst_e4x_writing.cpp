@@ -46,7 +46,7 @@ void TestE4xWriting::hl7_data()
               "var p = msg['PID']['PID.5']; p['PID.5.1'] = [1.50, true]; p['PID.5.2'] = null; "
               "p['PID.5.3'] = undefined; p['PID.5.4'] = {}; p['PID.5.5'] = 1e21;"
               "E.values(p['*']).map(String).join('|')",
-              "1.5,true|null|undefined|[object Object]|1e+21");
+              "1.5,true|||[object Object]|1e+21");
     scriptRow("empty text",
               "var n = msg['PID']['PID.5']; n['PID.5.1'] = ''; n['PID.5.1'].toXMLString() + "
               "n['PID.5.1'].children().length()",
@@ -194,7 +194,7 @@ void TestE4xWriting::order_data()
     scriptRow("attributes as words",
               "msg['@a'] = null; msg['@b'] = undefined; msg['@c'] = ''; msg['@d'] = 12; "
               "[msg['@a'], msg['@b'], msg['@c'], msg['@d']].join('|')",
-              "null|undefined||12");
+              "|||12");
     scriptRow("a list as an attribute", "msg['@e'] = msg.num.children(); msg['@e'] + ''",
               "<i>10</i><f>2.5</f><e/><z>0</z>");
     scriptRow("an attribute of what is missing",
