@@ -221,6 +221,8 @@ Result<Hl7v2Properties> Hl7v2Properties::from(const PropertyTree &tree)
     p.reading.convertLineBreaks = tree.flag("serializationProperties/convertLineBreaks", true);
     p.reading.segmentDelimiter = delimiter(tree, "serializationProperties/segmentDelimiter");
     p.writtenDelimiter = delimiter(tree, "deserializationProperties/segmentDelimiter");
+    if (p.readsLineFeedsAsText() || tree.flag(lineFeedsAreTextKey, false))
+        p.writtenLineFeeds = LineFeeds::AreText;
     if (const PropertyTree *generation = tree.child("responseGenerationProperties"))
         p.acknowledgement = acknowledgementFrom(*generation);
     if (const PropertyTree *validation = tree.child("responseValidationProperties"))
@@ -228,9 +230,7 @@ Result<Hl7v2Properties> Hl7v2Properties::from(const PropertyTree &tree)
 
     // Editors and comparisons create a data type for each message, and this check is slow.
     if (p.acknowledgement.dateFormat == Hl7v2Properties().acknowledgement.dateFormat)
-        if (p.readsLineFeedsAsText() || tree.flag(lineFeedsAreTextKey, false))
-            p.writtenLineFeeds = LineFeeds::AreText;
-    return p;
+        return p;
     if (const auto problem = dateFormatProblem(p.acknowledgement.dateFormat.toUtf8()))
         return propertyError("responseGenerationProperties/dateFormat", *problem);
     return p;

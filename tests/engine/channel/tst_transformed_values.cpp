@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests that a transformer writes values where they belong, and warns where it cannot.
 #include "engine/channel/filter_transformer.h"
+#include "engine/channel/warnings/known_damage.h"
 #include "tests/engine/script/script_fixture.h"
 #include "tests/support/test_main.h"
 
@@ -41,7 +42,8 @@ class tst_TransformedValues : public QObject
             != FilterTransformer::Verdict::Accepted)
             return "error: " + f.message.processingError.toUtf8();
         QByteArray result = f.message.encoded->data;
-        for (const QString &warning : textsOf(f.message.warnings))
+        for (const QString &warning :
+             textsOf(f.message.warnings + knownDamageIn(result, f.message)))
             result += '<' + warning.toUtf8() + '>';
         return result;
     }
@@ -207,7 +209,7 @@ private Q_SLOTS:
                  "[9007199254740993]");
 
         const QByteArray warning =
-            "<Script: A JSON number has changed, because a script cannot hold it exactly.>";
+            "<A JSON number has changed, because a script cannot hold it exactly.>";
         QCOMPARE(json("[1e400]"), "[null]" + warning);
         QCOMPARE(json("[12345678901234567891]", "msg[0] += ''"),
                  R"(["12345678901234567000"])" + warning);
