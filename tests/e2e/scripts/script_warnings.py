@@ -65,7 +65,7 @@ def exists_says_what_it_cannot_test(box):
 
 @check
 def a_header_with_two_readings_is_reported(box):
-    warnings = source_warnings(box, "1;", "MSH|||A||B||||ADT|1|P|2.5", HL7 % 1)
+    warnings = source_warnings(box, "1;", "MSH|||A||B|||ADT|1|P|2.5", HL7 % 1)
     expect(["one position earlier" in each for each in warnings], [True, False])
 
 
