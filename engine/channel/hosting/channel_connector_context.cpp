@@ -303,17 +303,7 @@ void ChannelConnectorContext::reportSourceError(const QString &error)
 
 void ChannelConnectorContext::reportLateRejection(MessageId id, const Diagnostic &warning)
 {
-    const CompiledChannel &compiled = channel().compiled();
-    if (!compiled.storage.enabled)
-        return recordWarningEvent(u"Message rejected"_s, warning.withoutConfidential().text());
-
-    // The thread that has sent the message may not have stored its status yet.
-    compiled.lateWarnings->of(id)->add(
-        {compiled.store,
-         compiled.storage,
-         {compiled.config.id, id, config().metaDataId},
-         warning,
-         std::bind_front(storeLateRejection, std::cref(compiled), warning)});
+    recordLateRejection(channel().compiled(), config(), id, warning);
 }
 
 void ChannelConnectorContext::recordWarningEvent(const QString &name, const QString &details)

@@ -11,9 +11,9 @@ namespace millrace {
 void storeAsFailed(const CompiledChannel &compiled, ConnectorMessage row, MessageStatus stored,
                    const Diagnostics &causes, WriteBatch &batch);
 
-/// Adds to `batch` that the receiver has rejected `row` after its send had succeeded. Thread-safe.
-void storeLateRejection(const CompiledChannel &compiled, const Diagnostic &warning,
-                        ConnectorMessage row, WriteBatch &batch);
+/// Implements ConnectorContext::reportLateRejection(). Thread-safe.
+void recordLateRejection(const CompiledChannel &compiled, const ConnectorConfig &destination,
+                         MessageId id, const Diagnostic &warning);
 
 /// Removes the warnings with the reach Itself that an earlier send of `row` has left, given that
 /// its ConnectorMessage::doubt is again what it was before that send.

@@ -5,6 +5,7 @@
 
 #include <deque>
 #include <mutex>
+#include <vector>
 
 namespace millrace {
 
@@ -23,11 +24,18 @@ public:
     void examine(const QByteArray &reply);
 
 private:
-    std::optional<MessageId> take(const QByteArray &controlId);
+    struct Accepted
+    {
+        QByteArray controlId;
+        MessageId id = 0;
+    };
+
+    void forgetOldest(const QByteArray &controlId);
+    std::vector<MessageId> takeAll(const QByteArray &controlId);
 
     ConnectorContext &m_context;
     std::mutex m_mutex; ///< Guards m_sent.
-    std::deque<std::pair<QByteArray, MessageId>> m_sent; ///< Newest first.
+    std::deque<Accepted> m_sent; ///< Oldest first.
 };
 
 } // namespace millrace

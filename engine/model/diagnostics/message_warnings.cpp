@@ -321,6 +321,9 @@ std::vector<DiagnosticType> deliveryWarningRows()
          .remedy = "Correct what the receiver objects to, and send the message again.",
          .texts = {{"own",
                     "The receiver has rejected the message in a second acknowledgment (%1)."},
+                   {"ambiguous",
+                    "In a second acknowledgment (%1), the receiver has rejected one of several "
+                    "messages that have this control ID."},
                    {"", "In a later acknowledgment (%1), the peer has rejected a message."},
                    {"plain", "%1"}}},
         {.code = "partial-delivery",

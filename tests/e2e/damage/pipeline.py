@@ -280,7 +280,7 @@ def play_second_acknowledgments(box, **settings):
     box.wait_for("out", sent=2)
     answer(peer, b"AA|2")
     answer(peer, b"AE|1|Unknown ward")
-    until(lambda: outcomes(box) != ["delivered"] * 2, "the rejection", 10)
+    until(lambda: outcomes(box) != ["delivered"] * 2, "the rejection")
     return peer
 
 
@@ -293,6 +293,19 @@ def a_second_acknowledgment_fails_the_message_that_it_names(box):
     reprocess(box, "--stored-content")
     box.wait_for("out", sent=2)
     expect((peer.received, outcomes(box)), ([b"1", b"2", b"1"], ["delivered"] * 2))
+
+
+@check
+def a_rejection_of_a_shared_control_id_repeats_no_message(box):
+    peer = Peer(box, AcknowledgesTwice)
+    box.serve(
+        with_hl7(box.channel("out", None, tcp_sender(peer, keepConnectionOpen=True, sendTimeout=0)))
+    )
+    box.send_all("out", [MSH % 7 + "PID|1||A", MSH % 7 + "PID|1||B"])
+    answer(peer, b"AE|7")
+    until(lambda: outcomes(box) == ["failed"] * 2, "the rejection")
+    box.run("reprocess", "--channel", "out", "--all", "--stored-content", code=None)
+    expect((peer.received, outcomes(box)), ([b"7", b"7"], ["failed"] * 2))
 
 
 @check
