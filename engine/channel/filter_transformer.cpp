@@ -183,14 +183,21 @@ auto runCollecting(ScriptPool &scripts, ScriptId script, ScriptContext &context,
     return scripts.runFilterTransformer(script, context, input);
 }
 
-// Gives the numbers that the script has not changed their digits back.
-void restoreNumbers(const FilterTransformerInput &input, JsonNumbers &numbers, QByteArray &output)
+// Gives the numbers that the script has not changed their digits back. Returns a note if there were
+// any.
+std::optional<Diagnostic> restoreNumbers(const FilterTransformerInput &input, JsonNumbers &numbers,
+                                         QByteArray &output)
 {
     if (input.form == MessageForm::Json)
         numbers.collect(input.message);
     if (input.outboundTemplate && input.outboundForm == MessageForm::Json)
         numbers.collect(*input.outboundTemplate);
-    output = numbers.restore(output);
+    if (numbers.isEmpty())
+        return {};
+
+    const QByteArray written = std::exchange(output, numbers.restore(output));
+    return written == output ? std::nullopt
+                             : std::optional(diagnostic("oie-number-format/digits"_code));
 }
 
 // Notes the numbers that are still rounded in `encoded` or in the message's maps.
@@ -450,7 +457,9 @@ FilterTransformer::Verdict FilterTransformer::transform(const QByteArray &conten
         return Verdict::Failed;
     }
     warnOfRepeatedKey(message, input);
-    restoreNumbers(input, numbers, outcome.value->message);
+    if (const auto note = restoreNumbers(input, numbers, outcome.value->message);
+        m_scripts->trace())
+        noteDifference(message, note);
     addTimes(timings, message.metaDataId, Timings::Stage::Transformer, *outcome.value);
     // Store the transformed content even if the message was filtered.
     std::shared_ptr<const LazyXml> lazy;
@@ -585,7 +594,9 @@ FilterTransformer::Verdict FilterTransformer::runOnResponse(ConnectorMessage &me
     }
 
     warnOfRepeatedKey(message, input);
-    restoreNumbers(input, numbers, outcome.value->message);
+    if (const auto note = restoreNumbers(input, numbers, outcome.value->message);
+        m_scripts->trace())
+        noteDifference(message, note);
     addTimes(timings, message.metaDataId, Timings::Stage::ResponseTransformer, *outcome.value);
     message.responseTransformed = serializedContent(outcome.value->message, *m_outbound);
     allowForGrowth(input.message.size(), outcome.value->message.size());

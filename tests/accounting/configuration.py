@@ -12,7 +12,7 @@ from .scenario import Channel, Destination, FileStyle, Mode, Queue, Template, Tr
 
 TEMPLATES = {
     Template.PLAIN: "${message.encodedData}",
-    Template.UNSET_VARIABLE: "${message.encodedData}#if($message.encodedData.contains('ZOP|'))${neverSet}#end",
+    Template.UNSET_VARIABLE: "${message.encodedData}#if(!$message.encodedData.contains('ZOP|'))${neverSet}#end",
     Template.REPEAT_OPTIONAL_SEGMENT: "${message.encodedData}${message.encodedData.substring($message.encodedData.indexOf('ZOP|'))}",
 }
 SCRIPT_TAGS = {

@@ -100,7 +100,7 @@ class Outcome:
 def render(template, text):
     """Returns the template's result, or None if it fails."""
     if template is Template.UNSET_VARIABLE:
-        return None if "ZOP|" in text else text
+        return text if "ZOP|" in text else None
     if template is Template.REPEAT_OPTIONAL_SEGMENT:
         return text + text[text.index("ZOP|") :] if "ZOP|" in text else None
     return text

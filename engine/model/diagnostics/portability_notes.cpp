@@ -195,6 +195,9 @@ std::vector<DiagnosticType> portabilityNotes()
          .texts = {{"locale",
                     "OIE takes the argument of a number's toLocaleString() as a radix, and "
                     "fails on a locale. Use toFixed() or java.text.DecimalFormat."},
+                   {"digits",
+                    "OIE does not keep the digits of a JSON number. It writes 1.50 as 1.5, and "
+                    "rounds a long one."},
                    {"whole",
                     "A template prints a whole number of this object as 2. In OIE, it is 2.0 "
                     "unless it was parsed from JSON. Put the number into the map as text."}}},
