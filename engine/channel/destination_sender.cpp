@@ -10,6 +10,7 @@
 #include "engine/channel/faults/store_outage.h"
 #include "engine/channel/scripts/script_contexts.h"
 #include "engine/channel/spi/template_series.h"
+#include "engine/channel/warnings/kept_bytes_check.h"
 #include "engine/channel/warnings/message_warnings.h"
 #include "engine/channel/warnings/send_checks.h"
 #include "engine/model/diagnostics/diagnostic_table.h"
@@ -235,7 +236,9 @@ Response DestinationSender::callConnector(const PropertyTree &properties, SendRe
     allowed = warnIfSet(reattacher.warning());
     if (*whole) {
         for (const Diagnostic &warning :
-             checkReattached(m_compiled, m_processing, m_destination, m_message, **whole))
+             checkReattached(m_compiled, m_processing, m_destination, m_message, **whole)
+                 + checkReattachedBytes(m_compiled, m_processing, m_destination, m_message,
+                                        **whole))
             allowed = message.warn(warning);
     }
     const qsizetype earlierWarnings = m_message.warnings.size();

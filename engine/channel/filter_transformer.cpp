@@ -186,7 +186,7 @@ auto runCollecting(ScriptPool &scripts, ScriptId script, ScriptContext &context,
 // Gives the numbers that the script has not changed their digits back. Returns a note if there were
 // any.
 std::optional<Diagnostic> restoreNumbers(const FilterTransformerInput &input, JsonNumbers &numbers,
-                                         QByteArray &output)
+                                         const QByteArrayList &computedKeys, QByteArray &output)
 {
     if (input.form == MessageForm::Json)
         numbers.collect(input.message);
@@ -195,7 +195,7 @@ std::optional<Diagnostic> restoreNumbers(const FilterTransformerInput &input, Js
     if (numbers.isEmpty())
         return {};
 
-    const QByteArray written = std::exchange(output, numbers.restore(output));
+    const QByteArray written = std::exchange(output, numbers.restore(output, computedKeys));
     return written == output ? std::nullopt
                              : std::optional(diagnostic("oie-number-format/digits"_code));
 }
@@ -339,6 +339,10 @@ Result<std::unique_ptr<FilterTransformer>, CompileError> FilterTransformer::crea
     }
     ASSIGN_OR_RETURN(const auto script, scripts.compileFilterTransformer(source));
     self->m_script = script;
+    for (const ScriptElement &step : transformer.steps) {
+        if (step.enabled)
+            self->m_computedKeys += computedKeysOf(step.properties.value("script"));
+    }
     self->m_splitCheck = SplitSegmentCheck::create(transformer);
     for (size_t i = 0; i < filter.rules.size(); ++i) {
         if (filter.rules[i].enabled)
@@ -457,7 +461,7 @@ FilterTransformer::Verdict FilterTransformer::transform(const QByteArray &conten
         return Verdict::Failed;
     }
     warnOfRepeatedKey(message, input);
-    if (const auto note = restoreNumbers(input, numbers, outcome.value->message);
+    if (const auto note = restoreNumbers(input, numbers, m_computedKeys, outcome.value->message);
         m_scripts->trace())
         noteDifference(message, note);
     addTimes(timings, message.metaDataId, Timings::Stage::Transformer, *outcome.value);
@@ -594,7 +598,7 @@ FilterTransformer::Verdict FilterTransformer::runOnResponse(ConnectorMessage &me
     }
 
     warnOfRepeatedKey(message, input);
-    if (const auto note = restoreNumbers(input, numbers, outcome.value->message);
+    if (const auto note = restoreNumbers(input, numbers, m_computedKeys, outcome.value->message);
         m_scripts->trace())
         noteDifference(message, note);
     addTimes(timings, message.metaDataId, Timings::Stage::ResponseTransformer, *outcome.value);

@@ -95,6 +95,7 @@ private:
     ScriptPool *m_scripts = nullptr;
     std::shared_ptr<const DataType> m_inbound;
     std::unique_ptr<DataType> m_outbound;
+    QByteArrayList m_computedKeys; ///< See computedKeysOf().
     std::unique_ptr<DataType> m_strictOutbound; ///< Set if isStrictOnlyInbound().
     std::optional<QByteArray> m_outboundTemplate; ///< Already serialized.
     std::shared_ptr<const XmlView> m_templateView; ///< May be null.

@@ -533,6 +533,12 @@ void MessageProcessor::transformSource(const Diagnostics &knownWarnings, const V
 void MessageProcessor::recordSourceDamage()
 {
     Diagnostics damage = m_compiled.warningPolicy.failing(m_source.warnings, WarningReach::Message);
+    // A stored message may have these two, which say only that it has such bytes. What matters is
+    // whether they are used.
+    damage.removeIf([](const Diagnostic &each) {
+        return each.variant.isEmpty()
+            && (each.is("invalid-bytes"_code) || each.is("undeclared-utf8"_code));
+    });
     if (!damage.isEmpty())
         editRun(m_source).sourceDamage = std::move(damage);
 }

@@ -5,6 +5,8 @@
 #include "engine/channel/validation/channel_scripts.h"
 #include "engine/script/analysis/script_tokens.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 #include <mutex>
 
@@ -90,6 +92,26 @@ OwnWording ChannelWording::own() const
         m_texts->own.copiesMarkup = mentions(u"toXMLString"_s) || mentions(u"xsl:copy"_s);
     });
     return m_texts->own;
+}
+
+bool ChannelWording::mayRead(const QString &segment, int field) const
+{
+    if (!m_texts)
+        return false;
+
+    const QRegularExpression name(uR"(\b%1\b(?:([.-])(\d*))?)"_s.arg(segment));
+    bool namesSegment = false;
+    bool namesEarlierField = false;
+    for (const QByteArray &script : std::as_const(m_texts->scripts)) {
+        for (const QRegularExpressionMatch &match : name.globalMatch(QString::fromLatin1(script))) {
+            const bool hasNumber = match.capturedLength(2) > 0;
+            if (hasNumber ? match.captured(2).toInt() >= field : match.hasCaptured(1))
+                return true;
+            namesSegment = true;
+            namesEarlierField = namesEarlierField || hasNumber;
+        }
+    }
+    return namesSegment && !namesEarlierField;
 }
 
 bool ChannelWording::mentions(const QString &name) const

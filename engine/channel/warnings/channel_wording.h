@@ -22,10 +22,12 @@ public:
 
     /// Returns what the channel may write by itself.
     OwnWording own() const;
-    /// Returns whether a script has `name` anywhere.
-    bool mentions(const QString &name) const;
+    /// Returns whether a script may read `field` of an HL7 segment, or a later one.
+    bool mayRead(const QString &segment, int field) const;
 
 private:
+    bool mentions(const QString &name) const;
+
     struct Texts;
     std::shared_ptr<Texts> m_texts;
 };

@@ -166,6 +166,18 @@ Diagnostics checkKeptBytes(const CompiledChannel &compiled, const ProcessingCont
     return {};
 }
 
+Diagnostics checkReattachedBytes(const CompiledChannel &compiled,
+                                 const ProcessingContext &processing,
+                                 const Destination &destination, const ConnectorMessage &message,
+                                 const PropertyTree &properties)
+{
+    const Diagnostics found = checkKeptBytes(compiled, processing, destination, message,
+                                             properties);
+    const bool wereReceived = !found.isEmpty()
+        && hasKeptBytes(sourcesAtDestination(compiled, processing, message).received.first());
+    return wereReceived ? found : Diagnostics();
+}
+
 void reportKeptBytes(ConnectorMessage &message, const DataType &type, const QByteArray &content,
                      FilterTransformer::Verdict verdict)
 {

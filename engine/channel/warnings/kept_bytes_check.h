@@ -12,6 +12,13 @@ Diagnostics checkKeptBytes(const CompiledChannel &compiled, const ProcessingCont
                            const Destination &destination, const ConnectorMessage &message,
                            const PropertyTree &properties);
 
+/// Like checkKeptBytes(), after the attachments were put back. Only those count that were cut from
+/// the received text, because any other attachment may be binary.
+Diagnostics checkReattachedBytes(const CompiledChannel &compiled,
+                                 const ProcessingContext &processing,
+                                 const Destination &destination, const ConnectorMessage &message,
+                                 const PropertyTree &properties);
+
 /// Reports the kept bytes in `content`, which a filter and transformer have read as `type`, where
 /// their script cannot notice them. If they have failed, the error names those bytes. Thread-safe.
 void reportKeptBytes(ConnectorMessage &message, const DataType &type, const QByteArray &content,

@@ -20,6 +20,25 @@ bool hasOneOf(const QByteArray &text, const QByteArrayList &parts)
     return std::ranges::any_of(parts, [&](const QByteArray &part) { return text.contains(part); });
 }
 
+// A short piece, or a part of a word, may be anything.
+bool hasWordOf(const QByteArray &text, const QByteArrayList &words)
+{
+    constexpr qsizetype minLength = 3;
+    const auto isLetterAt = [&text](qsizetype at) {
+        return at >= 0 && at < text.size() && QChar::isLetter(uchar(text[at]));
+    };
+    return std::ranges::any_of(words, [&](const QByteArray &word) {
+        if (word.size() < minLength)
+            return false;
+        for (qsizetype at = text.indexOf(word); at >= 0; at = text.indexOf(word, at + 1)) {
+            const bool followsEscape = at >= 2 && text[at - 2] == '\\'; // As in JSON's "\nword".
+            if ((followsEscape || !isLetterAt(at - 1)) && !isLetterAt(at + word.size()))
+                return true;
+        }
+        return false;
+    });
+}
+
 void addKnownDamage(ConnectorMessage &message, KnownDamage damage)
 {
     if (std::ranges::count(runOf(message).knownDamage, damage) == 0)
@@ -47,6 +66,7 @@ KnownDamage damageOfCut(const Diagnostic &warning, const CutValue &cut,
     };
 
     KnownDamage damage{warning};
+    damage.firstField = int(cut.before.count('|'));
     const QByteArray field = cut.before.sliced(cut.before.lastIndexOf('|') + 1);
     for (const QByteArrayList &pieces : {piecesOf(field), piecesOf(cut.after)}) {
         const auto longest = std::ranges::max_element(pieces, {}, &QByteArray::size);
@@ -78,7 +98,12 @@ void noteDamage(ConnectorMessage &message, const Diagnostic &warning, const QByt
     if (signs.isEmpty())
         return;
 
-    addKnownDamage(message, {warning, signs});
+    // A script may parse thousands of texts, and each entry costs a pass over the output.
+    std::vector<KnownDamage> &known = editRun(message).knownDamage;
+    if (!known.empty() && known.back().warning == warning)
+        known.back().signs += signs;
+    else
+        known.push_back({warning, signs});
     const bool hasContent = message.sent || message.deferredSent;
     if (message.isSource() || (hasContent && message.encoded))
         message.addWarning(scriptWarning(warning));
@@ -127,7 +152,8 @@ Diagnostics knownDamageIn(const QByteArray &output, const ConnectorMessage &mess
     for (const KnownDamage &damage : runOf(message).knownDamage) {
         const bool hasSign = damage.warning.is("rounded-number"_code)
             ? !numbersIn(output, damage.signs).isEmpty()
-            : hasOneOf(output, damage.signs);
+            : damage.warning.is("broken-segment"_code) ? hasWordOf(output, damage.signs)
+                                                       : hasOneOf(output, damage.signs);
         if (hasSign && !hasOneOf(output, damage.intactForms))
             found += damage.warning;
     }
@@ -140,7 +166,7 @@ Diagnostics cutValuesRead(const QByteArray &payload, const ConnectorMessage &mes
     Diagnostics found;
     for (const KnownDamage &damage : runOf(message).knownDamage) {
         const bool isRead = damage.warning.is("broken-segment/received"_code)
-            && wording.mentions(damage.warning.arguments.last());
+            && wording.mayRead(damage.warning.arguments.last(), damage.firstField);
         if (isRead && !hasOneOf(payload, damage.intactForms))
             found += damage.warning;
     }

@@ -2,12 +2,14 @@
 #include "engine/datatype/json/json_numbers.h"
 
 #include "engine/base/budget.h"
+#include "engine/base/literals.h"
 #include "engine/text/java/java_double.h"
 #include "engine/text/json_tokenizer.h"
 #include "engine/text/json_tree.h"
 
 #include <QHash>
 #include <QLocale>
+#include <QRegularExpression>
 #include <QSet>
 
 #include <algorithm>
@@ -287,7 +289,7 @@ void JsonNumbers::collect(const QByteArray &json)
         m_texts += json;
 }
 
-QByteArray JsonNumbers::restore(const QByteArray &json) const
+QByteArray JsonNumbers::restore(const QByteArray &json, const QByteArrayList &computedKeys) const
 {
     if (isEmpty() || JsonTokenizer(json).peek() != JsonTokenizer::Token::Open)
         return json;
@@ -298,15 +300,34 @@ QByteArray JsonNumbers::restore(const QByteArray &json) const
     const std::vector<PlacedNumber> written = NumberFinder::find(json);
     const NumberOrigins origins(read, written);
 
+    QSet<size_t> computed;
+    for (const QByteArray &key : computedKeys)
+        computed.insert(qHash(QByteArrayView(key)));
+
     QByteArray restored;
     const char *copied = json.constBegin();
     for (const PlacedNumber &number : written) {
-        if (const PlacedNumber *origin = origins.of(number)) {
+        const PlacedNumber *origin = computed.contains(number.key) ? nullptr : origins.of(number);
+        if (origin) {
             restored.append(QByteArrayView(copied, number.text.begin())).append(origin->text);
             copied = number.text.end();
         }
     }
     return restored.append(QByteArrayView(copied, json.constEnd()));
+}
+
+QByteArrayList computedKeysOf(const QByteArray &script)
+{
+    static const QRegularExpression assignment(uR"re(
+        (?| \.(\w+) | \[\s*['"]([^'"]+)['"]\s*\] | ['"]?\b(\w+)['"]?(?=\s*:) ) \s*+
+        (?: [-+*/%]= | \+\+ | --
+          | (?:=(?!=)|:) (?: '[^'\n]*' | "[^"\n]*" | [^;,{}\n'"/] | /(?![/*]) )*?
+            (?: \b(?:parseInt|Math\.\w+)\s*\( | [-+*%] | /(?![/*]) ) ))re"_s,
+                                               QRegularExpression::ExtendedPatternSyntaxOption);
+    QByteArrayList keys;
+    for (const QRegularExpressionMatch &match : assignment.globalMatch(QString::fromUtf8(script)))
+        keys += match.captured(1).toUtf8();
+    return keys;
 }
 
 QByteArrayList numbersIn(QByteArrayView text, const QByteArrayList &numbers)

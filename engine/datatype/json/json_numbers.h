@@ -22,7 +22,8 @@ public:
     /// Returns `json` with the original digits of each number that still has its value, if it is
     /// under the same key or is so long that it was rounded. A number stays as it is if several
     /// spellings could be its origin. Text that is not an object or array is returned unchanged.
-    QByteArray restore(const QByteArray &json) const;
+    /// So are the numbers under `computedKeys`.
+    QByteArray restore(const QByteArray &json, const QByteArrayList &computedKeys = {}) const;
     /// Returns what JavaScript and Java print for the numbers whose value a double cannot hold.
     const QByteArrayList &roundedTexts() const { return m_roundedTexts; }
 
@@ -30,6 +31,10 @@ private:
     QByteArrayList m_texts;
     QByteArrayList m_roundedTexts;
 };
+
+/// Returns the keys to which `script` assigns the result of a calculation or conversion. Its value
+/// may equal that of the input, as after `parseInt(5.0)`, but its digits are the script's.
+QByteArrayList computedKeysOf(const QByteArray &script);
 
 /// Returns those of `numbers` that occur in `text` without a further digit after them. Takes linear
 /// time.

@@ -39,7 +39,7 @@ auto storedMembers(RunStart &start)
 
 auto storedMembers(KnownDamage &damage)
 {
-    return std::tie(damage.warning, damage.signs, damage.intactForms);
+    return std::tie(damage.warning, damage.signs, damage.intactForms, damage.firstField);
 }
 
 auto storedMembers(RunRecord &run)

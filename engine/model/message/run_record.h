@@ -70,6 +70,7 @@ struct KnownDamage
     Diagnostic warning;
     QByteArrayList signs = {}; ///< An output that contains one of these has the damage,
     QByteArrayList intactForms = {}; ///< unless it also contains one of these.
+    int firstField = 0; ///< For a cut HL7 segment: no field with a lower number is affected.
 
     bool operator==(const KnownDamage &) const = default;
 };

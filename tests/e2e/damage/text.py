@@ -81,6 +81,7 @@ class Channel:
     settings: dict = dataclasses.field(default_factory=dict)
     port: int = dataclasses.field(default_factory=reserve_port)
     name: str = None
+    attachments: str = None  # The pattern of a Regex attachment handler.
 
     def file(self, box):
         address = {"host": "127.0.0.1", "port": self.port}
@@ -115,6 +116,12 @@ class Channel:
                 transformer.find(side + "DataType").text = name
                 transformer.remove(transformer.find(side + "Properties"))
                 ET.SubElement(transformer, side + "Properties", {"class": kind})
+        if self.attachments:
+            handler = channel.find("properties/attachmentProperties")
+            handler.find("type").text = "Regex"
+            entry = ET.SubElement(handler.find("properties"), "entry")
+            for text in "regex.pattern0", self.attachments:
+                ET.SubElement(entry, "string").text = text
         channel.write(file)
         return file
 
@@ -253,6 +260,16 @@ def no_receiver_gets_garbled_text(box):
             "unread field": Case(Channel(step=OTHER_FIELD), unit, unit),
             "unread Shift_JIS": Case(
                 Channel(reads="Shift_JIS", writes="Shift_JIS", step=OTHER_FIELD), japanese, japanese
+            ),
+            "in an attachment": Case(
+                Channel(
+                    inbound="RAW",
+                    step="1;",
+                    attachments="<(.*)>",
+                    template='{"m":"${message.encodedData}"}',
+                ),
+                b"x <5 \xb5g>",
+                invalid,
             ),
             "read field": Case(Channel(step=COPY_NAME), LATIN, "PID-5 with " + invalid),
             "read XML": Case(Channel("file", **xml), LATIN_XML.encode("latin-1"), invalid),

@@ -195,6 +195,9 @@ HL7 = [
     ),
     in_hl7(keeps(NOTE % "\r", settings=NO_STEP, message=NOTE % "\r")),
     in_hl7(keeps("id=7", ID, "id=${v}", NOTE % "\n")),
+    in_hl7(keeps("id=7", "var CONTENT = 1;" + ID, "id=${v}", NOTE % "\n")),
+    in_hl7(keeps("1", value("msg.NTE['NTE.1']['NTE.1.1'].toString()"), "${v}", NOTE % "\n")),
+    in_hl7(keeps("7 FINAL", ID, "${v} FINAL", MSH + "PID|1||7\rNTE|1||Hepatitis\nA\r")),
     in_hl7(fails("descending-fields", ADD(3) + ADD(2), message=MSH + "ZPI|1\r")),
     in_hl7(keeps(MSH + "ZPI|1|2|3\r", ADD(2) + ADD(3), message=MSH + "ZPI|1\r")),
 ]
@@ -219,6 +222,21 @@ NUMBERS = [
     ),
     in_json(mends(TWINS, message=TWINS)),
     mends('{"a":1.50}', "msg = JSON.stringify(JSON.parse(msg));", message='{"a": 1.50}'),
+    in_json(
+        keeps(
+            '{"q":5,"n":3}',
+            "msg.q = parseInt(msg.q); msg['n'] = Math.round(msg.n);",
+            message='{"q":5.0,"n":3.00}',
+        )
+    ),
+    in_json(
+        mends(
+            '{"a-b":1.50,"c":1.50}',
+            "msg['a-b'] = msg['a-b']; // a-b\nmsg.c = msg.c;",
+            message='{"a-b":1.50,"c":1.50}',
+        )
+    ),
+    in_json(fails("rounded-number", "msg.id = msg.id + 1;", message='{"id":%s}' % LONG)),
     in_json(keeps('{"a":3,"n":1}', "msg = {a: msg.a * 2, n: 1};", message='{"a":1.50,"b":1.0}')),
     in_json(keeps("b=x", value("msg.b"), "b=${v}", '{"a":%s,"b":"x"}' % LONG)),
     in_json(fails("rounded-number", "msg.a.reverse();", message=TWINS)),
