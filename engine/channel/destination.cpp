@@ -38,7 +38,7 @@ Destination::Destination(const ConnectorConfig &config, const ConnectorType &typ
                          Components components)
     : m_config(config), m_settings(DestinationSettings::from(config.properties)),
       m_properties(config.properties, type, components.bareVariables),
-      m_streamedKey(type.streamedKey),
+      m_streamedKey(type.streamedKey), m_keepsAttachmentsApart(type.keepsAttachmentsApart),
       m_passesKeptBytes(
           type.summaryKind == PropertyKind::Channel
           || std::ranges::count(type.properties, PropertyKind::Encoding, &PropertySpec::kind) > 0),

@@ -91,6 +91,8 @@ public:
     const OutgoingProperties &properties() const { return m_properties; }
     /// Returns whether the connector encodes its content, or hands it to another channel.
     bool passesKeptBytes() const { return m_passesKeptBytes; }
+    /// See ConnectorType::keepsAttachmentsApart.
+    bool keepsAttachmentsApart() const { return m_keepsAttachmentsApart; }
     /// Returns `properties` with attachment tokens expanded for sending, or nothing if there are no
     /// tokens. Those of streamed attachments stay in ConnectorType::streamedKey. Fails if an
     /// attachment cannot be read or merged.
@@ -102,6 +104,7 @@ private:
     const DestinationSettings m_settings;
     const OutgoingProperties m_properties;
     const std::function<QByteArray(const PropertyTree &)> m_streamedKey; ///< May be null.
+    const bool m_keepsAttachmentsApart;
     const bool m_passesKeptBytes;
     Components m_components;
 

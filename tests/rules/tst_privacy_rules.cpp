@@ -58,7 +58,9 @@ private Q_SLOTS:
         }
         found.sort();
         const QStringList reviewed = {
-            "batch.cpp: warning", // Names only a charset.
+            "batch.cpp: warning", // Names only a charset,
+            "batch.cpp: warning", // the cause of dropped input,
+            "batch.cpp: warning", // or a trailer and two counts.
             "channel.cpp: text", // The undeploy script has no message.
             "channel.cpp: warning.sentenceWithCode()", // About settings.
             "database_reader.cpp: rows", // Only their number.

@@ -73,6 +73,8 @@ struct ConnectorType : ConnectorTypeInfo
     /// Returns the property of a destination in which the tokens of streamed attachments are left
     /// for OutgoingMessage::splitAtAttachments, or an empty key. May be null.
     std::function<QByteArray(const PropertyTree &)> streamedKey = {};
+    /// Set for a destination that passes on each attachment by itself, and not within one content.
+    bool keepsAttachmentsApart = false;
     /// Makes the response of a simulated peer that answered look like the connector's own, and sets
     /// the connector's variables. May be null.
     std::function<void(const OutgoingMessage &, Response &)> completeSimulatedResponse = {};

@@ -46,15 +46,11 @@ Diagnostics checkJoinedPayloads(const Destination &destination, const ConnectorM
 {
     static const QString payloadsKey = u"as4Payloads"_s;
     const Value payloads = message.sourceMap.value(payloadsKey);
-    if (!payloads.list() || payloads.list()->size() < 2)
+    if (!payloads.list() || payloads.list()->size() < 2 || destination.keepsAttachmentsApart())
         return {};
 
-    // These two keep attachments apart.
-    const ConnectorConfig &config = destination.config();
-    if (config.transportName == "AS4 Sender"_L1 || config.transportName == "Channel Writer"_L1)
-        return {};
-
-    const QByteArray payload = config.properties.value(destination.properties().payloadKey());
+    const QByteArray payload = destination.config().properties.value(
+        destination.properties().payloadKey());
     const bool isJoined = (payload.contains("message.encodedData")
                            && hasAdjacentTokens(message.encoded))
         || (payload.contains("message.rawData") && hasAdjacentTokens(message.raw));

@@ -167,6 +167,7 @@ ConnectorType As4Sender::descriptor(const As4Access &access)
     type.summaryLabel = SpecText::tr("Exchange profile");
     type.payloadKey = "template";
     type.expectsPayload = true;
+    type.keepsAttachmentsApart = true;
     type.streamedKey = [](const PropertyTree &) { return QByteArray("template"); };
     type.createDestination = [access](ConnectorContext &context) {
         return std::unique_ptr<DestinationConnector>(std::make_unique<As4Sender>(context, access));

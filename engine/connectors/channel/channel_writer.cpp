@@ -46,6 +46,7 @@ ConnectorType ChannelWriter::descriptor()
     type.summaryLabel = SpecText::tr("Channel");
     type.summaryKind = PropertyKind::Channel;
     type.payloadKey = "channelTemplate";
+    type.keepsAttachmentsApart = true;
     type.streamedKey = [](const PropertyTree &) { return QByteArray("channelTemplate"); };
     type.externalResources = externalResources;
     type.createDestination = create;

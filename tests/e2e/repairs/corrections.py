@@ -131,7 +131,9 @@ def an_edit_that_adds_records_is_reported_and_still_not_split(box):
     assert plan_of_edit(box, 1, editedContent="1,K\n2,Na\n")["addedRecords"]["skipsHeader"]
 
     accept(peer)
-    send_edited(box, 1, "1,K\n2,Na\n")
+    with Session(box.data) as session:
+        source = session.call("messages.loadMessage", "out", 1)["connectorMessages"][0]
+    send_edited(box, 1, "1,K\n2,Na\n", sourceMap=source["sourceMap"])
     [received] = peer.received
     assert received.split()[1:] == [b"1,K", b"2,Na"], received
 

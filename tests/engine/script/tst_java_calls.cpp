@@ -237,7 +237,10 @@ private Q_SLOTS:
     {
         ScriptFixture f;
         QStringList warnings;
-        f.context.warn = [&](const Diagnostic &warning) { warnings << warning.text(); };
+        f.context.warn = [&](const Diagnostic &warning) {
+            QVERIFY(warning.is("mapper-lacks-class"_code));
+            warnings << warning.text();
+        };
         FilterTransformerSource source{u"Source"_s, {}, {}};
         for (const char *mapping : {"msg.a.b", "com.example.Codes.lookUp(msg)"}) {
             ScriptElement &step = source.steps.emplace_back(
