@@ -58,9 +58,8 @@ private Q_SLOTS:
         }
         found.sort();
         const QStringList reviewed = {
-            "batch.cpp: warning", // Names only a charset,
-            "batch.cpp: warning", // the cause of dropped input,
-            "batch.cpp: warning", // or a trailer and two counts.
+            "batch.cpp: warning", // Why input was dropped.
+            "batch.cpp: warning", // A trailer's name and two counts.
             "channel.cpp: text", // The undeploy script has no message.
             "channel.cpp: warning.sentenceWithCode()", // About settings.
             "database_reader.cpp: rows", // Only their number.
