@@ -104,7 +104,11 @@ def lint_commands(names: list[str], build: pathlib.Path, scratch: pathlib.Path) 
         return [name for name in names if name.endswith(suffixes)]
 
     linters = [
-        (["eslint", "--no-eslintrc", "--config", "packaging/eslintrc.json"], ending(".js", ".mjs")),
+        # The default format needs a module that Debian's package only recommends.
+        (
+            ["eslint", "--no-eslintrc", "-c", "packaging/eslintrc.json", "--format=unix"],
+            ending(".js", ".mjs"),
+        ),
         (["shellcheck", "--external-sources"], ending(".sh")),
         (["flake8", "--config", "tests/.flake8"], ending(".py")),
         (

@@ -104,7 +104,7 @@ QByteArrayList placeholderWords(const QByteArray &text)
     QByteArrayList words;
     if (hasUndefined(text))
         words += "undefined";
-    for (const char *word : {"Invalid Date", "[object Object]"}) {
+    for (const char *word : {"Invalid Date", "[object Object]", "[native code]"}) {
         if (hasBytes(text, word))
             words += word;
     }
@@ -442,7 +442,7 @@ QByteArrayList suspectMarksIn(const QByteArray &text)
     QByteArrayList marks;
     const QByteArray lowerCase = text.toLower();
     for (const QByteArray word :
-         {"undefined", "Invalid Date", "[object Object]", "[B@", "NaN", "null"}) {
+         {"undefined", "Invalid Date", "[object Object]", "[native code]", "[B@", "NaN", "null"}) {
         if (hasBytes(lowerCase, word.toLower()) && suppliesWord(text, word))
             marks += word;
     }

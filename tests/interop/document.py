@@ -228,7 +228,7 @@ def message_cannot_load_files_or_lose_text(box):
         f'<table background="{private}"><tr><td>x</td></tr></table>',
         f"<p style=\"background-image: url('{private}')\">x</p>",
         '<img src="data:image/png;base64,AAAA"/>',
-        "CRP <5",
+        "<b>CRP <5</b>",
         '<img src="data:image/svg+xml,%3Csvg xmlns=%22http://www.w3.org/2000/svg%22/%3E"/>',
         f'<a rel="attachment" href="{private}">x</a>',
         '<embed src="private.gif"/>',
@@ -237,7 +237,8 @@ def message_cannot_load_files_or_lose_text(box):
     ]:
         write(box, "pdf", html, "ERROR")
     assert not (box.folder / "out").exists()
-    write(box, "pdf", "x")
+    write(box, "pdf", "CRP <5")
+    assert "CRP <5" in run(box, "pdftotext", "pdf", "-")
     assert " image " in run(box, "pdfimages", "-list", "pdf")
     assert "does not store attachments" in write(box, "unstored", "x", "ERROR")
 

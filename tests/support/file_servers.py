@@ -232,7 +232,9 @@ def reads_names_that_are_not_utf8(box, server):
             moveToFileName="${originalFilename}",
         )
     )
-    until(lambda: server.names() == {"done/Möller", "done/Müller"}, "the files to be moved")
+    until(
+        lambda: server.names() == {"done/" + name for name in LATIN_NAMES}, "the files to be moved"
+    )
     expect(received(box), ["a", "a"])
 
 

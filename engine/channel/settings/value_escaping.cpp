@@ -207,6 +207,18 @@ bool hasMarkup(const QByteArray &value)
     return QString::fromLatin1(value).contains(markup);
 }
 
+// XML 1.0 has no way to write a form feed or a vertical tab, which reports often contain.
+bool hasControlCharacter(const RenderedText &xml)
+{
+    const auto isForbidden = [](char c) {
+        return uchar(c) < ' ' && c != '\t' && c != '\n' && c != '\r';
+    };
+    if (!hasValueWith(xml, isForbidden))
+        return false;
+    const QByteArray markup = textAroundValues(xml).trimmed();
+    return markup.endsWith('>') && markup.contains("</") && !looksLikeHtml(markup);
+}
+
 // Returns false if a value is ambiguous.
 bool escapeValuesInXml(RenderedText &xml, ContentSyntax syntax)
 {
@@ -269,6 +281,8 @@ std::optional<Diagnostic> escapeValuesInContent(RenderedText &content, ContentSy
 
     const bool isXml = syntax == ContentSyntax::Xml
         || QByteArrayView(content.text).first(content.data.front().begin).trimmed().startsWith('<');
+    if (isXml && hasControlCharacter(content))
+        return diagnostic("malformed-xml/control"_code, {label});
     if (isXml && !escapeValuesInXml(content, syntax))
         return diagnostic("malformed-xml/value"_code, {label});
     return {};

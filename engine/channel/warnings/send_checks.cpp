@@ -167,12 +167,19 @@ private:
     {
         const QByteArray &text = m_check.templateText;
         const bool choosesWhatToAppend = m_properties.flag("outputAppend", false)
-            && text.contains("#if");
+            && (text.contains("#if") || isSharedFile());
         const bool sendsOtherData = hasEntries(m_properties, "attachments")
             || hasEntries(m_properties, "mapVariables")
             || m_configured.value("subject").contains('$');
         return !text.contains('$') || m_connector.discards(m_properties) || choosesWhatToAppend
             || sendsOtherData || (text.contains("message.") && received().trimmed().isEmpty());
+    }
+
+    // An export for a day may have nothing to add for a message.
+    bool isSharedFile() const
+    {
+        static const QRegularExpression ofMessage(uR"(\$(?!!?\{?date\.))"_s);
+        return !QString::fromUtf8(m_configured.value("outputPattern")).contains(ofMessage);
     }
 
     // Finds "${accession}.xml" as "26/0042.xml". A path that a script has put together is meant,

@@ -201,7 +201,7 @@ std::vector<DiagnosticType> sendingWarningRows()
          .category = DiagnosticCategory::Message,
          .level = DiagnosticLevel::Fail,
          .choice = LevelChoice::Any,
-         .meaning = "A setting other than the content, such as a file name or a header, has the "
+         .meaning = "A header or a parameter has the "
                     "token of an attachment in place of a value.",
          .remedy = "Narrow the attachment handler's pattern, or turn off Reattach attachments to "
                    "send the token.",

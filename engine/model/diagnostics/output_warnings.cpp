@@ -34,7 +34,8 @@ std::vector<DiagnosticType> outputWarnings()
          .meaning =
              "The output has the name of a [variable](templates.md#variables-without-a-value) that "
              "is not set, or that is null outside of content.",
-         .remedy = "Correct its name, or write `$!{name}` if it may be missing.",
+         .remedy = "Correct its name, or write `$!{name}` if it may be missing. In SQL, set it to "
+                   "null instead.",
          .texts = {{"", "%1 has no value and was left as text in the setting \"%2\"."},
                    {"replacer", "%1 has no value and was left as text by replacer."}}},
         {.code = "invalid-template-text",
@@ -117,7 +118,8 @@ std::vector<DiagnosticType> outputWarnings()
          .reach = WarningReach::Output,
          .meaning = "Output other than HL7 has the XML of a field without that of its segment. A "
                     "channel that calls `toXMLString()`, or writes those tags itself, is exempt.",
-         .remedy = "Read a single component, as in `msg['PID']['PID.5']['PID.5.1']`.",
+         .remedy = "Choose one repetition and read a single component, as in "
+                   "`msg['PID']['PID.5'][0]['PID.5.1']`.",
          .texts = {{"", "The output has the XML of %1 instead of its value."}}},
         {.code = "undefined-in-output",
          .category = DiagnosticCategory::Message,
@@ -159,6 +161,9 @@ std::vector<DiagnosticType> outputWarnings()
                     "it may be meant as XML. HTML is exempt, except in a Document Writer.",
          .remedy = "Escape each value, in a template with `${XmlUtil.encode($name)}`.",
          .texts = {{"", "The output is not well-formed XML."},
+                   {"control",
+                    "A value in the setting \"%1\" has a control character, which XML cannot hold. "
+                    "Remove it in the transformer."},
                    {"value",
                     "A value in the setting \"%1\" would end its XML element or attribute."}}},
         {.code = "hl7-escape",

@@ -31,7 +31,6 @@ JSValue newTextWithKeptBytes(JSContext *context, QByteArrayView text)
         case ScriptStage::Writer: // The script is the send, so a warning would come too late.
             return JS_ThrowTypeError(context, "%s", qUtf8Printable(damage.text()));
         case ScriptStage::AttachmentHandler:
-        case ScriptStage::Preprocessor:
         case ScriptStage::FilterTransformer: run->context->warn(damage); break;
         default: break; // Whatever these pass on still has the bytes, and is checked later.
         }

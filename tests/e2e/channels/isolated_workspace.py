@@ -475,6 +475,7 @@ def an_address_with_an_unset_variable_is_listed_as_it_is_used(box):
         box.channel("lab", destination=("Database Writer", "DatabaseDispatcher", settings)),
         box.channel("in", reader),
     )
+    box.run("warnings", "--set", "unset-variable=warn", "--yes")  # Otherwise no address is used.
     box.send("lab", b"x")
     box.wait_for("lab", error=1, sent=0)
     assert "${host}, which has no value" in stored(box), stored(box)

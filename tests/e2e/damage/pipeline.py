@@ -5,6 +5,7 @@ import json
 import pathlib
 import socketserver
 import sys
+import xml.etree.ElementTree as ET
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "support"))
 from driver import Mllp, reserve_port, until
@@ -126,14 +127,16 @@ def a_chosen_level_stays(box):
 def what_a_script_lacks_is_not_sent(box):
     """Each case is a damaged channel and a right one: its step, its settings, and what arrives."""
     headers = {"useHeadersVariable": True, "headersVariable": "h"}
+    entry = "<entry><string>X-Id</string><list><string>${t}</string></list></entry>"
+    token_header = {"headers": ET.XML(f'<headers class="linked-hash-map">{entry}</headers>')}
     cases = {
         "member-of-text": ("$c('j', '{\"a\":1}'); $c('v', $('j').a || 0);", {}, None),
         "parsed": ("$c('j', '{\"a\":1}'); $c('v', JSON.parse($('j')).a + '');", {}, b"1"),
         "variable-not-a-map": ("$c('v', 'x'); $c('h', 'A: 1');", headers, None),
-        "attachment-in-setting": (ATTACHED, {"contentType": "text/${t}"}, None),
+        "attachment-in-setting": (ATTACHED, token_header, None),
         "token-of-the-sender": (
             "$c('v', 'x'); $c('t', '${ATTACH:a}');",
-            {"contentType": "text/${t}"},
+            token_header,
             b"x",
         ),
         "no-headers": ("$c('v', 'x'); $c('h', '');", headers, b"x"),
@@ -148,7 +151,7 @@ def what_a_script_lacks_is_not_sent(box):
     for name, (_, _, content) in cases.items():
         box.send(name, b"a")
         expect((name, peers[name].received), (name, [content] if content else []))
-        assert content or name in codes_of(box, name)[0], codes_of(box, name)
+        assert content or name in codes_of(box, name)[0], [row["errors"] for row in rows(box, name)]
 
 
 @check

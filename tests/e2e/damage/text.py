@@ -31,6 +31,7 @@ from harness import (  # noqa: E402
 
 DECLARED = "As declared"
 TYPES = {"HL7V2": "hl7v2.HL7v2", "JSON": "json.JSON", "XML": "xml.XML", "RAW": "raw.Raw"}
+TRIMS = {"preprocessingScript": "return message.trim();"}
 READ_NAME = "msg['PID']['PID.5']['PID.5.1'].toString()"
 ROUTES = {
     "relay": {},
@@ -231,6 +232,9 @@ def right_channels_send_the_same_bytes(box):
             "queues": Case(Channel(**queues), LATIN, LATIN),
             "queues with UTF-8": Case(Channel(**queues, **latin), UTF8, UTF8),
             "other field": Case(Channel(step=COPY_ID, template="${v}"), LATIN, b"7"),
+            "preprocessor": Case(
+                Channel(step=COPY_ID, template="${v}", settings=TRIMS), LATIN, b"7"
+            ),
             "raw data": Case(Channel(template="${message.rawData}"), LATIN, LATIN),
             "unread UTF-8": Case(Channel(step=OTHER_FIELD, **latin), UTF8, UTF8),
             "the sender's U+FFFD": Case(Channel(step=COPY_NAME), replaced, replaced),
@@ -276,8 +280,17 @@ def no_receiver_gets_garbled_text(box):
             "read JSON": Case(
                 Channel("http", inbound="JSON", step="1;"), b'["\xb5g"]', invalid, "text/json"
             ),
-            "preprocessor": Case(
-                Channel(settings={"preprocessingScript": "return message.trim();"}), LATIN, invalid
+            "preprocessor": Case(Channel(step=COPY_NAME, settings=TRIMS), LATIN, invalid),
+            "relay with a preprocessor": Case(Channel(settings=TRIMS), LATIN + b" ", LATIN.strip()),
+            "variable of a preprocessor": Case(
+                Channel(
+                    template="${v}",
+                    settings={
+                        "preprocessingScript": "$c('v', message.split('PID')[1]); return message;"
+                    },
+                ),
+                LATIN,
+                invalid,
             ),
             "field as a value": Case(
                 Channel(step="$c('v', msg['PID']['PID.5']['PID.5.1']);", template="${v}"),

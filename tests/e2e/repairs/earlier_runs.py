@@ -162,7 +162,7 @@ def a_delivered_message_stays_so_if_the_new_run_makes_nothing(box):
 @check
 def a_message_that_is_put_back_has_its_attachments_and_doubts(box):
     peer = Peer(box, Http, reply(200))
-    step = consuming_step(box, "a") + "router.routeMessage('misspelled', msg);"
+    step = consuming_step(box, "a") + "router.routeMessage('misspelled', msg).getStatus();"
     box.serve(box.channel("out", None, http_sender(peer, content="${report}"), step))
     box.send_all("out", "a")
     [before] = box.engine.messages("out")

@@ -202,7 +202,7 @@ KINDS = [
         ),
     ),
     (
-        NOTED,
+        SILENT,
         "sort() of many equal items",
         json(
             "var a = []; for (var i = 0; i < 30; i++) a.push({k: i % 2, i: i}); "

@@ -68,6 +68,9 @@ class OnOie:
 class OnMillrace:
     def __init__(self, box):
         self._box = box
+        # One template has all rows, also those that have no value or print an object.
+        for code in "unset-variable", "undefined-in-output":
+            box.run("warnings", "--set", code + "=warn", "--yes")
 
     def deploy(self, channels, global_scripts):
         scripts, *files = self._box.files(
