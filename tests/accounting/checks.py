@@ -118,10 +118,11 @@ class Audit:
         for number, destination in enumerate(channel.destinations, 1):
             outcome = self.model.outcomes[destination.name].get(message_id)
             # SENT is a promise even in a message that was interrupted later.
-            sent = [row for row in rows if row.statuses.get(number) == "SENT"]
+            sent = [row for row in rows if row.has_sent(number)]
             if wrong := list(self._statuses(destination, number, outcome, whole + sent)):
                 yield wrong[0]
                 continue
+            yield from self._recorded_failures(destination, number, outcome, whole)
             yield from self._warnings(destination, number, outcome, sent)
             onward = Copies(0, 0)
             if outcome and outcome.content and copies.most:
@@ -138,7 +139,7 @@ class Audit:
                 yield from self._send_result(destination, message_id, rows[0].send_result(number))
 
     def _statuses(self, destination, number, outcome, rows):
-        allowed = outcome.statuses if outcome else {"absent"}
+        allowed = outcome.stored_statuses if outcome else {"absent"}
         for row in rows:
             if (status := row.statuses.get(number, "absent")) not in allowed:
                 yield (
@@ -146,21 +147,29 @@ class Audit:
                     f"{destination.name} ({destination.transport.name}) is {status} instead of {sorted(allowed)} {row.error(number)!r:.200}",
                 )
 
+    def _recorded_failures(self, destination, number, outcome, rows):
+        if not outcome or not outcome.failure_code:
+            return
+        for row in rows:
+            codes, result = row.warnings(number), row.send_result(number)
+            is_recorded = outcome.failure_code in codes and result == "accepted"
+            if number in row.failures and not is_recorded:
+                yield Rule.ROUTE, f"{destination.name} is {result} with {codes}, instead of accepted with {outcome.failure_code}"
+
     def _warnings(self, destination, number, outcome, sent):
         for row in sent:
             warnings = row.warnings(number)
             if (destination.name, row.id) in self.unanswered:
                 warnings = [each for each in warnings if each != "possible-duplicate"]
+            if number in row.failures:
+                warnings = [each for each in warnings if each != outcome.failure_code]
             if outcome.is_doubtful and not warnings:
-                yield (
-                    Rule.ROUTE if outcome.rule is Rule.ROUTE else Rule.WARNING
-                ), f"{destination.name} ({destination.transport.name}, {destination.template.name}, {destination.charset}) has none"
+                yield Rule.WARNING, f"{destination.name} ({destination.transport.name}, {destination.template.name}, {destination.charset}) has none"
             is_ordinary = not (
                 outcome.is_doubtful
                 or row.id in destination.answers
                 or self.model.faults[row.id]
                 or self.model.has_invalid_bytes(row.id)
-                or self.model.may_fail_unstored(destination.target, row.id)
             )
             if is_ordinary and warnings:
                 yield Rule.WARNING, f"{destination.name} warns without cause: {warnings}"
@@ -204,9 +213,9 @@ def expected_counters(model, channel, number, rows):
         return {"queued": 0}
     else:
         outcomes = model.outcomes[channel.destinations[number - 1].name].values()
-        if any(len(each.statuses) > 1 for each in outcomes):
+        if any(len(each.stored_statuses) > 1 for each in outcomes):
             return {"queued": 0, "received": len(outcomes)}
-        statuses = [status for each in outcomes for status in each.statuses]
+        statuses = [status for each in outcomes for status in each.stored_statuses]
     return {"queued": 0, "received": len(statuses)} | {
         name: statuses.count(name.upper()) for name in ("sent", "filtered", "error")
     }
@@ -336,7 +345,7 @@ def check_outcomes(workspace, channel):
             routed = [each.outcome for each in candidates if each.id == row.id]
             parts += routed
             if status == "SENT" and number in routing and not routed:
-                parts.append("unconfirmed")  # The call has failed, or the target has not stored it.
+                parts.append("unconfirmed")  # The target has not stored it.
             elif status == "SENT" and transport is not Transport.CHANNEL:
                 parts.append("delivered")
         allowed = {max(parts, key=OUTCOMES.index)}
@@ -362,6 +371,20 @@ def is_subsequence(part, whole):
     return all(each in rest for each in part)
 
 
+def repaired_keys(before, after):
+    """Returns the engine's IDs of the failed messages that have run again."""
+    return [
+        key
+        for key, row in before.items()
+        if row.failures
+        and row.outcome == "failed"
+        and (
+            any(row.attempt(number) != after[key].attempt(number) for number in row.failures)
+            or row.earlier_attempts != after[key].earlier_attempts
+        )
+    ]
+
+
 def check_repairs(workspace, channel):
     """Repairs twice. Most failures recur, so the second run meets messages that were repaired."""
     peers = {
@@ -369,23 +392,22 @@ def check_repairs(workspace, channel):
         for number, each in enumerate(channel.destinations, 1)
         if each.transport in ANSWERING
     }
+    targets = [
+        each for each in channel.tree() if each is not channel and each.mode is not Mode.DISABLED
+    ]
     for _ in range(2):
         before = workspace.messages(channel)
         failed = [key for key, row in before.items() if row.failures and row.outcome == "failed"]
         if not failed or channel.mode is Mode.METADATA:
             return
         known = {number: len(peer.requests) for number, peer in peers.items()}
+        routed = [(each, workspace.messages(each)) for each in targets]
         has_paused = workspace.repair(channel, Way.PROCESS_AGAIN)
         after = workspace.messages(channel)
         if after.keys() != before.keys():
             yield Rule.IN_PLACE, f"{channel.name} had {list(before)}, and has {list(after)}"
             return
-        repaired = [
-            key
-            for key in failed
-            if any(before[key].attempt(n) != after[key].attempt(n) for n in before[key].failures)
-            or before[key].earlier_attempts != after[key].earlier_attempts
-        ]
+        repaired = repaired_keys(before, after)
         # A message that names a missing attachment of its own may be refused, and one that its
         # sender has sent again may be left out.
         required = [
@@ -395,8 +417,19 @@ def check_repairs(workspace, channel):
             and not any(later > key and row.id == before[key].id for later, row in before.items())
         ]
         # A repair keeps the order of arrival, and pauses if its first three messages fail again.
-        if has_paused and len(repaired) >= 3:
-            required = [key for key in required if key < repaired[-1]]
+        # These may be the routed messages that have failed in later channels.
+        routed_times = [
+            rows[key].received
+            for target, rows in routed
+            for key in repaired_keys(rows, workspace.messages(target))
+        ]
+        if has_paused and len(repaired) + len(routed_times) >= 3:
+            required = [
+                key
+                for key in required
+                if key < max(repaired, default=0)
+                or before[key].received < max(routed_times, default="")
+            ]
         if not set(required) <= set(repaired):
             yield Rule.REPAIR, f"{channel.name} repaired {repaired}, not {required}"
         for key in repaired:

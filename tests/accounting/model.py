@@ -71,7 +71,7 @@ class Rule(Enum):
     SUPERSEDED = "A correction arrives, and what it has superseded is never sent"
     COUNTS = "All counts of waiting and failed messages agree while the site is at rest"
     ONCE = "A failure is counted once, where it happened"
-    ROUTE = "A route that fails leaves a warning"
+    ROUTE = "A route whose target keeps nothing of a failure is stored as ERROR and accepted"
     BACKLOG = "A backlog is delivered whatever the storage mode becomes"
     REMOVAL = "Content is removed when a message is complete, and not before"
     REPAIR = "A repair sends each failure once, and only where it is missing"
@@ -84,12 +84,21 @@ class Rule(Enum):
 class Outcome:
     """What a destination should do with a message."""
 
-    statuses: set[str]  # any of these
+    statuses: set[str]  # any of these, as the reply and the chain see it
     content: bytes | None = None  # None if nothing may be sent
     is_taken: bool = False  # by the peer or the next channel
     is_doubtful: bool = False
     rule: Rule | None = None  # the special rule that this case exercises
     may_fail_earlier: bool = False  # at a destination on the way to this one
+    failure_code: str | None = None  # the warning for which SENT is stored as ERROR
+    may_lack_failure: bool = False  # It depends on a fault.
+
+    @property
+    def stored_statuses(self):
+        """Returns the statuses that the message and the counters may show."""
+        if not self.failure_code:
+            return self.statuses
+        return self.statuses | {"ERROR"} if self.may_lack_failure else {"ERROR"}
 
     def allows(self, content):
         """Malformed UTF-8 passes through unchanged. The model does not know the IDs in a token."""
@@ -184,13 +193,6 @@ class Model:
     def has_invalid_bytes(self, message_id):
         return "\ufffd" in self.messages[message_id].note.decode(errors="replace")
 
-    def may_fail_unstored(self, channel, message_id):
-        """Such a failure can only be recorded as a warning of the Channel Writer before it."""
-        if not channel or channel.mode is not Mode.DISABLED:
-            return False
-        outcomes = [self.outcomes[each.name].get(message_id) for each in channel.destinations]
-        return any(outcome and "ERROR" in outcome.statuses for outcome in outcomes)
-
     def repeats(self, transport, message_id):
         """Returns how many more copies at-least-once delivery can make over one link."""
         stores = {Transport.JMS: 1, Transport.PUBLISHER: 2}.get(transport, 0)
@@ -213,7 +215,7 @@ class Model:
             elif destination.transport is Transport.ROUTER and self.has_invalid_bytes(message_id):
                 outcome = Outcome({"ERROR"})  # Its script reads them.
             elif message_id in destination.misroutes:
-                outcome = Outcome({"SENT"}, is_doubtful=True, rule=Rule.ROUTE)
+                outcome = Outcome({"SENT"}, rule=Rule.ROUTE, failure_code="routing-failed")
             else:
                 outcome = self._send(channel, destination, message_id, text)
             outcome.may_fail_earlier = may_fail_earlier
@@ -221,6 +223,18 @@ class Model:
             if destination.target and outcome.is_taken:
                 may_fail = may_fail_earlier or "ERROR" in outcome.statuses
                 self._process(destination.target, message_id, outcome.content.decode(), may_fail)
+                if destination.transport is Transport.CHANNEL:
+                    self._add_unstored_failure(outcome, destination.target, message_id)
+
+    def _add_unstored_failure(self, outcome, target, message_id):
+        """A Channel Writer keeps the failure of a target that stores nothing."""
+        if target.mode is not Mode.DISABLED:
+            return
+        reached = [self.outcomes[each.name].get(message_id) for each in target.destinations]
+        statuses = [each.stored_statuses for each in reached if each]
+        if any("ERROR" in each for each in statuses):
+            outcome.rule, outcome.failure_code = Rule.ROUTE, "unstored-target-failed"
+            outcome.may_lack_failure = {"ERROR"} not in statuses
 
     def _send(self, channel, destination, message_id, text):
         text = render(

@@ -35,6 +35,19 @@ def is_blind(hop):
     return is_unstored(hop.link) or hop.id in hop.link.misroutes
 
 
+def is_failed_route(channel, row, number):
+    """Returns whether a connector has finished, and is a failure only because of its target.
+
+    A default repair skips such a destination, which is accepted, and cannot cure a misspelled name.
+    """
+    if number == 0:
+        is_misrouted = any(row.id in link.misroutes for link in channel.script_routes.values())
+        return is_misrouted and "routing-failed" in row.warnings(0)
+    link = channel.destinations[number - 1]
+    is_accepted = row.has_sent(number) and row.send_result(number) == "accepted"
+    return is_accepted and (row.id in link.misroutes or is_unstored(link))
+
+
 def is_conditional(hop):
     return bool(hop.link.split) and hop.passed[-1] not in hop.link.split.always
 
@@ -416,7 +429,9 @@ class Oracle:
             return
         hops = list(self._hops_below(channel, row.id))
         if row.outcome == "unconfirmed":
-            if not any(map(self._is_unconfirmed, hops)):
+            # A call to a misspelled name is a failure, because no script reads its result.
+            routed = [hop for hop in hops if hop.id not in hop.link.misroutes]
+            if not any(map(self._is_unconfirmed, routed)):
                 yield Rule.UNCONFIRMED, row.id, f"{text}, without a reason"
         elif claims_delivery and not self._is_dropped(hops):
             taken = self._hops_below(channel, row.id, lambda hop: self._is_taken(hop, node))
@@ -473,7 +488,9 @@ class Oracle:
     def needs_repair(self, node):
         """Returns whether a message has a failure that a default repair must take and can cure."""
         return not node.is_deleted and any(
-            self.lineage.held(node, number) is Held.NO and not self._may_have_arrived(node, number)
+            self.lineage.held(node, number) is Held.NO
+            and not self._may_have_arrived(node, number)
+            and not is_failed_route(node.channel, node.row, number)
             for number in node.row.open_failures
         )
 

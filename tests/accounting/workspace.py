@@ -19,6 +19,7 @@ from .peers import FolderPeer, NetworkPeer, Sender, http_request
 from .scenario import BROKERED, Message, Transport, id_in
 
 EVERY_RESULT = "--include", "may-have-arrived", "--include", "accepted"
+RECORDED_FAILURES = {"routing-failed", "unstored-target-failed"}
 
 
 class StoredMessage:
@@ -82,6 +83,18 @@ class StoredMessage:
 
     def warnings(self, number):
         return self.connectors[number].get("warningCodes", [])
+
+    def has_sent(self, number):
+        """Returns whether the connector has reached SENT, even if it is stored as a failure."""
+        status = self.statuses.get(number)
+        return status == "SENT" or (
+            status == "ERROR" and not RECORDED_FAILURES.isdisjoint(self.warnings(number))
+        )
+
+    @property
+    def received(self):
+        """Returns the time in ISO 8601, which sorts as text."""
+        return self.connectors[0]["receivedDate"]
 
     @property
     def is_interrupted(self):
