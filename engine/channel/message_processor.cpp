@@ -796,8 +796,12 @@ void MessageProcessor::reportFailureToSender() const
 {
     if (!m_routing || !m_finished)
         return;
-    const auto hasFailed = [](const ConnectorMessage *message) {
-        return message->status == MessageStatus::Error;
+    // Without storage, only the sender can keep a failure that storeAsFailed() has recorded.
+    const auto hasFailed = [this](const ConnectorMessage *message) {
+        return message->status == MessageStatus::Error
+            || (!m_compiled.storage.enabled
+                && !m_compiled.warningPolicy.failing(message->warnings, WarningReach::Itself)
+                        .isEmpty());
     };
     if (!hasFailed(&m_source) && std::ranges::none_of(destinationMessages(), hasFailed))
         return;

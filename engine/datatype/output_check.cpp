@@ -277,13 +277,21 @@ std::optional<Diagnostic> findMisplacedEscape(const QByteArray &text)
     return std::nullopt;
 }
 
+QString withoutDirectives(const QByteArray &templateText)
+{
+    static const QRegularExpression directive(
+        uR"(#\{?(if|elseif|foreach|set)\}?\s*(\((?:[^()]++|(?2))*\))|#\{?(else|end)\b\}?|##.*)"_s);
+    return QString::fromUtf8(templateText).remove(directive);
+}
+
 // Such a line, like a separator between the messages in a file, is there on purpose. It may
 // follow the message directly, which ends with a line break.
 bool hasLineOfOtherText(const QByteArray &templateText)
 {
     static const QRegularExpression line(
         uR"((?:[\r\n]|\{message\.\w+Data\})[ \t]*+(?![$#]|[A-Z][A-Z0-9]{2}(?:\W|$))\S)"_s);
-    return QString::fromUtf8(templateText).contains(line);
+    return QString::fromUtf8(templateText).contains(line)
+        || withoutDirectives(templateText).contains(line);
 }
 
 // In "${result}<END>", the template's own text is a line if the value ends with a line break.
@@ -292,7 +300,7 @@ QByteArray withoutTrailer(const QByteArray &content, const QByteArray &templateT
 {
     static const QRegularExpression lastLine(
         uR"((?:^|[\r\n])(?:\$!?\{[^}]*\})+([^$|^\r\n]+\s*)\z)"_s);
-    const QByteArray trailer = lastLine.match(QString::fromUtf8(templateText)).captured(1).toUtf8();
+    const QByteArray trailer = lastLine.match(withoutDirectives(templateText)).captured(1).toUtf8();
     const bool isOwnLine = content.endsWith('\r' + trailer) || content.endsWith('\n' + trailer);
     return isOwnLine ? content.chopped(trailer.size()) : content;
 }
@@ -306,10 +314,8 @@ QByteArray numberedLine(QByteArray text, qsizetype number)
 // Returns a template with a letter in place of each reference, and without its directives.
 QByteArray skeletonOfTemplate(const QByteArray &templateText)
 {
-    static const QRegularExpression directive(
-        uR"(#\{?(if|elseif|foreach|set)\}?\s*(\((?:[^()]++|(?2))*\))|#\{?(else|end)\b\}?|##.*)"_s);
     static const QRegularExpression reference(uR"(\$!?(\{[^}]*\}|[A-Za-z_][\w.-]*))"_s);
-    return QString::fromUtf8(templateText).remove(directive).replace(reference, u"x"_s).toUtf8();
+    return withoutDirectives(templateText).replace(reference, u"x"_s).toUtf8();
 }
 
 // Decides whether a defect of an output has come from outside or is there on purpose. It asks for

@@ -126,13 +126,14 @@ def bodies_arrive_unchanged(box):
 
 
 @check
-def form_fields_are_utf8_unless_they_cannot_be(box):
+def form_fields_are_utf8(box):
     listener = Listener(box, xmlBody=True)
     box.serve(listener.file)
     for encoding in ["utf-8", "iso-8859-1"]:
         body = '--B\r\nContent-Disposition: form-data; name="name"\r\n\r\nZoë\r\n--B--\r\n'
         request = post(body.encode(encoding), "Content-Type: multipart/form-data; boundary=B")
-        assert ">Zoë</Content>".encode() in listener.raw(request)
+        expect(">Zoë</Content>".encode() in listener.raw(request), encoding == "utf-8")
+    expect([each["outcome"] for each in box.engine.messages("in")][1], "failed")
     upload = body.replace('name="name"', 'name="name"; filename="a.txt"')
     request = post(upload.encode(), "Content-Type: multipart/form-data; boundary=B")
     assert ">ZoÃ«</Content>".encode() in listener.raw(request)
@@ -166,7 +167,7 @@ def malformed_requests_get_an_error(box):
         (post(b"a", *["A: b"] * 2000), 431),
         (post(b"a", target="/?a=%zz"), 400),
         (post(b"a", target="/a/%2e%2e/b"), 400),
-        (post(b"a", "Content-Type: text/plain; charset=none"), 400),
+        (post(b"a", "Content-Type: text/plain; charset=none"), 200),  # ASCII fits any.
         (post(b"a", "Content-Encoding: br"), 415),
         (post(gzip.compress(b"a")[:-1], "Content-Encoding: gzip"), 500),
         (post(b"--b\r\n\r\ncut", "Content-Type: multipart/mixed; boundary=b"), 400),

@@ -288,7 +288,7 @@ def sender_retries_only_what_can_succeed(box):
     )
     (box.folder / "wsdl").write_text(service.routes["/wsdl"][2])
     box.serve(sender(box, "out", (box.folder / "wsdl").as_uri(), **QUEUED))
-    box.send("out", b"a < b")
+    box.send("out", b"<i>a < b")
     box.send("out", b"fault")
     box.wait_for("out", error=2, queued=0)
     expect(len(service.seen), 1)

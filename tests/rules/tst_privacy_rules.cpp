@@ -58,8 +58,8 @@ private Q_SLOTS:
         }
         found.sort();
         const QStringList reviewed = {
+            "batch.cpp: warning", // Names only a charset.
             "batch.cpp: warning", // Why input was dropped.
-            "batch.cpp: warning", // A trailer's name and two counts.
             "channel.cpp: text", // The undeploy script has no message.
             "channel.cpp: warning.sentenceWithCode()", // About settings.
             "database_reader.cpp: rows", // Only their number.
@@ -72,6 +72,7 @@ private Q_SLOTS:
             "global_script.cpp: problem.sentence()", // About Java classes and resources.
             "global_script.cpp: script", // Its name.
             "global_script.cpp: warning.text()", // A warning, which quotes no content.
+            "incomplete_input.cpp: warning", // A trailer's name and two counts.
             "kafka_listener.cpp: record", // Only its topic, partition and offset.
             "name_values.cpp: @.arg(table)", // The name of a setting, such as "headers".
             "natives.cpp: text", // What a script asks to log.

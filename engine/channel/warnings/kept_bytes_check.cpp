@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/channel/warnings/message_warnings.h"
 #include "engine/channel/warnings/send_checks.h"
+#include "engine/datatype/output_syntax.h"
 #include "engine/model/diagnostics/diagnostic_table.h"
 #include "engine/model/message/kept_bytes_damage.h"
 #include "engine/text/byte_order_mark.h"
@@ -109,7 +110,8 @@ private:
     bool isRelayed(const QByteArray &text)
     {
         const auto isCarried = [&text](const QByteArray &input) {
-            return hasKeptBytes(input) && text.contains(input);
+            const bool isWrappedInJson = beginsLikeJson(text) && !beginsLikeJson(input);
+            return hasKeptBytes(input) && text.contains(input) && !isWrappedInJson;
         };
         if (m_message.encoded && isCarried(m_message.encoded->data)) {
             const bool isTransformed = m_compiled.sourceFilterTransformer->isActive()

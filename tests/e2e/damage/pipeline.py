@@ -257,6 +257,19 @@ def a_failure_in_a_channel_without_storage_is_kept_by_its_sender(box):
     expect((peer.received, outcomes(box)), ([b"a", b"a"], ["unconfirmed"]))
 
 
+@check
+def a_lost_route_in_a_channel_without_storage_is_kept_by_its_sender(box):
+    target = box.channel(
+        "middle", step=ROUTE, settings={"properties/messageStorageMode": "DISABLED"}
+    )
+    box.serve(
+        target,
+        box.channel("out", None, ("Channel Writer", "VmDispatcher", {"channelId": "middle"})),
+    )
+    box.send("out", b"a")
+    expect((outcomes(box), codes_of(box, "out")), (["failed"], [["unstored-target-failed"]]))
+
+
 class AcknowledgesTwice(socketserver.StreamRequestHandler):
     """Commits each message, and keeps the connection for a second acknowledgment."""
 

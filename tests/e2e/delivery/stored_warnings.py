@@ -47,13 +47,13 @@ ALERT = """<alertModel version="4.5.2"><id>{0}</id><name>{0}</name><enabled>true
 
 
 @check
-def parameters_that_are_left_out_warn(box):
+def parameters_that_would_be_left_out_fail(box):
     sender = http_sender(Peer(box, Http, OK), useParametersVariable=True, parametersVariable="p")
     step = """var values = {text: 'a=1', object: {a: 1}, empty: {}, java: new java.util.HashMap()};
               if (msg != 'unset') $c('p', values[msg]);"""
     box.serve(box.channel("out", destination=sender, step=step))
     box.send_all("out", ["unset", "text", "object", "empty", "java"])
-    expect(outcomes(box, "out"), [("SENT", 0), ("SENT", 1)] + [("SENT", 0)] * 3)
+    expect(outcomes(box, "out"), [("SENT", 0), ("ERROR", 1)] + [("SENT", 0)] * 3)
 
 
 @check
@@ -102,6 +102,7 @@ def regenerating_keeps_the_warnings_of_the_transformer(box):
         ET.SubElement(transformer, side + "Properties", kind)
     channel.write(file)
 
+    box.run("warnings", "--set", "unclosed-quote=warn", "--yes")
     box.serve(file)
     box.send("c", b'5,"Bud,x\n6,Roe,y\n')
     box.wait_for("c", sent=1)
@@ -173,7 +174,7 @@ class LateRejection(socketserver.StreamRequestHandler):
 
 
 @check
-def a_late_rejection_and_a_false_msh_18_warn(box):
+def a_late_rejection_fails_and_a_false_msh_18_warns(box):
     peer, port = Peer(box, LateRejection, threading.Event()), reserve_port()
     source = "TCP Listener", "TcpReceiver", {"port": port, "charsetEncoding": LATIN}
     box.serve(box.channel("a", source, tcp_sender(peer, keepConnectionOpen=True, sendTimeout=0)))
@@ -185,17 +186,11 @@ def a_late_rejection_and_a_false_msh_18_warn(box):
     peer.answer.set()
     until(lambda: peer.received, "the rejection")
     connection.socket.sendall(b"\v" + message % (2, b"UNICODE UTF-8") + b"\x1c\r")
-    box.wait_for("a", sent=2)
-    expect(
-        warnings_of(box, "a"),
-        [
-            ["MSH-18 declares the character set ISO-8859-1, but the connector uses UTF-8."],
-            [
-                "MSH-18 declares the character set UTF-8, but the connector uses ISO-8859-1.",
-                "In a later acknowledgment (AE), the peer has rejected a message. Control ID: 1",
-            ],
-        ],
-    )
+    box.wait_for("a", sent=1, error=1)
+    first, second = warnings_of(box, "a")
+    expect(first[0], "MSH-18 declares the character set ISO-8859-1, but the connector uses UTF-8.")
+    assert "rejected the message in a second acknowledgment (AE)" in first[1], first
+    expect(second, ["MSH-18 declares the character set UTF-8, but the connector uses ISO-8859-1."])
 
 
 @check
@@ -261,15 +256,16 @@ def doubtful_input_warns_or_fails(box):
     box.serve(web, soap)
     send_all()
     expect(outcomes(box, "soap", 0), [("TRANSFORMED", 1)])
-    box.wait_for("web", sent=4)
+    box.wait_for("web", sent=3, error=1)
     make_strict(box)
     send_all()
-    box.wait_for("web", sent=5, error=3, queued=0)
+    box.wait_for("web", sent=4, error=4, queued=0)
+    expect(outcomes(box, "web", 0), ([("TRANSFORMED", 1)] * 3 + [("TRANSFORMED", 0)]) * 2)
     expect(
-        outcomes(box, "web", 0),
-        [("TRANSFORMED", 1)] * 3 + [("TRANSFORMED", 0)] + [("ERROR", 1)] * 3 + [("TRANSFORMED", 0)],
+        [status for status, _ in outcomes(box, "web")],
+        ["SENT", "SENT", "ERROR", "SENT", "ERROR", "ERROR", "ERROR", "SENT"],
     )
-    expect(outcomes(box, "soap", 0)[1], ("ERROR", 1))
+    expect(outcomes(box, "soap"), [("SENT", 0), ("ERROR", 0)])
 
 
 @check

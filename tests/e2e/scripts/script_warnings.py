@@ -235,7 +235,7 @@ def an_object_that_has_become_text_is_reported(box):
     expect(["id undefined" in each for each in texts], [True, False])
     expect([each.count("was an object") for each in texts], [1, 0])
     expect([each.count("member-of-text") for each in texts], [1, 0])
-    assert 'variable "p"' in texts[0]
+    assert 'variable "p"' in texts[0] and "object-became-text" in texts[0]
 
 
 @check

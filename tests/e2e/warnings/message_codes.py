@@ -101,7 +101,7 @@ def scripts_have_codes(box):
             Case("unknown-destination-name", "destinationSet.removeAllExcept([1, 'absent']);"),
             Case("lookup-incomplete", "LookupHelper.get('absent', 'a');"),
             Case(
-                "object-became-text",
+                "member-of-text",
                 value("<a><b>1</b></a>.toXMLString()") + "$c('v').b;",
                 advice={
                     "step": value("'<a><b>1</b></a>'")
@@ -193,9 +193,9 @@ def deliveries_have_codes(box):
         box.send(code, b"a")
         expect(codes_of(box, code), [[code]])
 
-    set_level(box, "variable-not-a-map", "fail", "--yes")
+    set_level(box, "variable-not-a-map", "warn", "--yes")
     box.send("variable-not-a-map", b"b")
-    expect((statuses(box, "variable-not-a-map"), b"b" in peer.received), (["SENT", "ERROR"], False))
+    expect((statuses(box, "variable-not-a-map"), b"b" in peer.received), (["ERROR", "SENT"], True))
 
 
 @check
@@ -235,7 +235,7 @@ def only_a_repeated_delivery_is_a_possible_duplicate(box):
 
 
 @check
-def a_late_rejection_outlasts_a_regenerated_template(box):
+def a_late_rejection_in_place_of_a_reply_fails_its_own_message(box):
     class RejectsLate(socketserver.StreamRequestHandler):
         """Answers the second frame by rejecting the first message, and hangs up."""
 
@@ -252,8 +252,8 @@ def a_late_rejection_outlasts_a_regenerated_template(box):
     settings = QUEUED | {"keepConnectionOpen": True, "sendTimeout": 0, "regenerateTemplate": True}
     box.serve(box.channel("c", None, tcp_sender(peer, **settings)))
     box.send_all("c", [MSH, MSH.replace("|1|", "|2|")])
-    box.wait_for("c", sent=2)
-    assert "late-rejection" in codes_of(box, "c")[1], codes_of(box, "c")
+    box.wait_for("c", sent=1, error=1, queued=0)
+    expect((statuses(box, "c"), codes_of(box, "c")[0]), (["ERROR", "SENT"], ["late-rejection"]))
 
 
 @check
@@ -281,7 +281,7 @@ def a_level_applies_when_deployed(box):
         set_level(box, case.code, "fail", "--channel", name)
         box.run("deploy", "--channel", name)
         (plan,) = box.json("reprocess", "--channel", name, "--id", 2, "--dry-run")
-        expect(plan["way"], "process-again")
+        expect((plan["way"], "damaged" in json.dumps(plan)), (None, True))
 
 
 @check

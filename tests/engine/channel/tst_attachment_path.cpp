@@ -135,11 +135,11 @@ void TestAttachmentPath::putBack()
     destination.properties.set("template",
                                "<${message.encodedData}|${message.rawData}|${ATTACH:none}>");
     deploy();
-    const Message message = h->process("all\xff");
+    const Message message = h->process("all\u00ff");
     const QByteArray absolute = absoluteAttachmentToken(h->config.id, message.messageId,
                                                         message.attachments.front().id);
     QCOMPARE(sent,
-             QByteArrayList{on ? QByteArray("<all\xff|all\xff|${ATTACH:none}>")
+             QByteArrayList{on ? QByteArray("<all\u00ff|all\u00ff|${ATTACH:none}>")
                                : '<' + absolute + '|' + absolute + "|${ATTACH:none}>"});
     QCOMPARE(message.connectorMessages[1].warnings.size(), on ? 1 : 0);
 }

@@ -231,9 +231,10 @@ private Q_SLOTS:
             QCOMPARE(json(distinct), distinct);
     }
 
-    void jsonWithAnInvalidByteIsParsed()
+    void jsonWithAnInvalidByteIsDamaged()
     {
-        QCOMPARE(transformed(u"JSON"_s, "{\"a\":\"Jos\xE9\"}", "1"), "{\"a\":\"Jos\uFFFD\"}");
+        QVERIFY(transformed(u"JSON"_s, "{\"a\":\"Jos\xE9\"}", "1")
+                    .endsWith("bytes that are invalid in the source's encoding.>"));
     }
 
     void dicomTemplateMayBeXml()

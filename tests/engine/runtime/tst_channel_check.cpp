@@ -796,6 +796,7 @@ void TestChannelCheck::triesDestinationsWhenAsked()
         connector.child("properties")->children.clear();
         connector.set("properties/remoteAddress", "127.0.0.1");
         connector.set("properties/remotePort", QByteArray::number(port));
+        connector.set("properties/template", "${message.encodedData}");
     };
     const int closed = freePort();
     const ChannelConfig config = channel([&](PropertyTree &c) {

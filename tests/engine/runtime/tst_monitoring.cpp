@@ -111,11 +111,11 @@ private Q_SLOTS:
     void anUnconfirmedMessageSaysWhy()
     {
         deploy({.name = "end"});
-        deploy({.name = "unstored", .step = "throw 'no';", .storageMode = "DISABLED"});
+        deploy({.name = "unstored", .storageMode = "DISABLED"});
         deploy({.name = "writer", .targets = {"end", "unstored"}});
         deploy({.name = "script",
                 .step = "router.routeMessage('end', msg); router.routeMessage('unstored', msg);"});
-        deploy({.name = "lost", .step = "router.routeMessage('missing', msg);"});
+        deploy({.name = "lost", .step = "router.routeMessage('missing', msg).getStatus();"});
         deploy({.name = "first", .targets = {"lost"}});
         deploy({.name = "whole", .targets = {"end"}, .step = "router.routeMessage('end', msg);"});
         for (const auto &[channel, reason] :

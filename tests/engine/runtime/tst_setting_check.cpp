@@ -153,7 +153,7 @@ void TestSettingCheck::classifiesEdits_data()
     row("<serverMode>", "<useTls>false</useTls>", "W");
 
     row("<queueEnabled>", "<queueEnabled>true</queueEnabled>", "E");
-    row("<queueEnabled>", "<queueEnabled>false</queueEnabled>", "W");
+    row("<queueEnabled>", "<queueEnabled>false</queueEnabled>", "");
     row("</retryCount>", "abc", "E");
     row("</retryCount>", "4294967296", "E");
     row("</retryCount>", " ", "");

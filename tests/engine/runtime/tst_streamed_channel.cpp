@@ -146,9 +146,10 @@ private Q_SLOTS:
             sent << message.value("template");
             return f.sent();
         });
-        f.config.source.transformer.steps.push_back(f.script(
-            "try { channelMap.put('size', '' + getAttachments().get(0).getContent().length); }"
-            " catch (e) { channelMap.put('size', '' + e); }"));
+        f.config.source.transformer.steps.push_back(
+            f.script("try { if (!$g('hasFailed')) channelMap.put('size', '' + "
+                     "getAttachments().get(0).getContent().length); }"
+                     " catch (e) { channelMap.put('size', '' + e); $g('hasFailed', true); }"));
         QCOMPARE(f.start(), QString());
         QVERIFY(f.send(f.message()));
         const QByteArray expected = '<' + content.toBase64() + '>';
@@ -168,7 +169,9 @@ private Q_SLOTS:
         const Message stored = f.load(2);
         const QString reason = u"can be loaded into memory"_s;
         QVERIFY(stored.connectorMessages[0].channelMap.value(u"size"_s).toText().contains(reason));
-        QVERIFY(stored.connectorMessages[1].processingError.contains(reason));
+        QVERIFY(stored.connectorMessages[1].processingError.contains(u"could not be read"));
+        QVERIFY(f.send(f.message(large)));
+        QVERIFY(f.load(3).connectorMessages[1].processingError.contains(reason));
         QCOMPARE(loadDocument(*reader, f.config.id, 2)->attachments.at(0).streamed->size(),
                  large.size());
     }
