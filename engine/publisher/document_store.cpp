@@ -88,7 +88,8 @@ Result<void> addAuditRecord(StatementList &write, const ContentCodec &codec,
     } else if (record.status == AuditStatus::Failed) {
         write.add("UPDATE outbound_document SET attempts = ?2 WHERE number = ?1", document.number,
                   qint64(document.attempts));
-    } else if (!record.content.isEmpty()) {
+    } else if (!record.content.isEmpty() || record.status == AuditStatus::NoSubscriber) {
+        // Only rows with content are indexed, so discardedSince() needs at least an empty one.
         ASSIGN_OR_RETURN(const QByteArray content,
                          codec.encode(record.content, RowIdentity::document(document.id),
                                       Protection::Encryption));
@@ -204,10 +205,10 @@ Result<std::vector<DiscardedDocuments>> DocumentStore::discardedSince(SqlConnect
 {
     ASSIGN_OR_RETURN(
         QSqlQuery rows,
-        connection.query(
-            u"SELECT document_type, count(*), min(time), max(time) FROM publish_audit"
-            " WHERE status = ? AND time >= ? GROUP BY document_type ORDER BY document_type"_s,
-            {storedStatuses[int(AuditStatus::NoSubscriber)], time}));
+        connection.query(u"SELECT document_type, count(*), min(time), max(time) FROM publish_audit"
+                         " WHERE status = ? AND content IS NOT NULL AND time >= ?"
+                         " GROUP BY document_type ORDER BY document_type"_s,
+                         {storedStatuses[int(AuditStatus::NoSubscriber)], time}));
     std::vector<DiscardedDocuments> types;
     while (rows.next()) {
         types.push_back({rows.value(0).toString(), rows.value(1).toLongLong(),
@@ -326,7 +327,7 @@ Result<std::vector<AuditEntry>> DocumentStore::auditLog(const AuditQuery &query)
             const AuditStatus status = statusFromColumn(row.value(2));
             const QString id = row.value(3).toString();
             const auto error = m_codec.decode(row.value(9).toByteArray(), errorIdentity(id));
-            const bool hasContent = row.value(10).toBool();
+            const bool hasContent = row.value(10).toBool() && status != AuditStatus::NoSubscriber;
             found.push_back({row.value(0).toLongLong(), row.value(1).toLongLong(), status, id,
                              row.value(4).toLongLong(), row.value(5).toString(),
                              row.value(6).toString(), row.value(7).toString(), row.value(8).toInt(),
@@ -345,8 +346,8 @@ Result<AuditRecord> DocumentStore::auditRecordWithContent(qint64 entryId)
     const Result<void> visited = visitRows(
         m_writers,
         u"SELECT status, number, document_id, document_type, recipient, connection_name, publisher,"
-        " content FROM publish_audit WHERE id = ? AND content IS NOT NULL"_s,
-        {entryId}, [&](const QSqlQuery &row) {
+        " content FROM publish_audit WHERE id = ? AND content IS NOT NULL AND status <> ?"_s,
+        {entryId, storedStatuses[int(AuditStatus::NoSubscriber)]}, [&](const QSqlQuery &row) {
             AuditRecord record{statusFromColumn(row.value(0)),
                                {{row.value(1).toLongLong(), row.value(2).toString(),
                                  row.value(3).toString(), row.value(4).toString()},
