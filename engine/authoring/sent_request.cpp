@@ -6,6 +6,7 @@
 #include "engine/connectors/http/http_request_builder.h"
 #include "engine/connectors/name_values.h"
 #include "engine/connectors/template_bytes.h"
+#include "engine/model/errors/error_text.h"
 #include "engine/model/secrets/credentials.h"
 #include "engine/model/settings/property_values.h"
 
@@ -218,6 +219,13 @@ SentRequest sentRequest(const ConnectorMessage &message,
         ? std::ranges::find(types, sentPropertiesClass(*sent), &ConnectorTypeInfo::propertiesClass)
         : types.end();
     return type == types.end() ? unknown : RequestReader(message, *sent, *type).read();
+}
+
+QString withheldReason(const ConnectorMessage &message)
+{
+    const QString leadIn = u"Not sent: "_s;
+    const QString reason = errorReason(message.processingError);
+    return reason.startsWith(leadIn) ? reason.mid(leadIn.size()) : reason;
 }
 
 } // namespace millrace::authoring

@@ -37,4 +37,7 @@ inline bool isWithheld(const ConnectorMessage &message)
     return message.status == MessageStatus::Error && message.sendAttempts == 0;
 }
 
+/// Returns the error of a withheld message, without the words that only say that it was not sent.
+QString withheldReason(const ConnectorMessage &message);
+
 } // namespace millrace::authoring

@@ -2,6 +2,7 @@
 #include "ui/common/forms/property_text.h"
 
 #include "engine/base/literals.h"
+#include "engine/model/settings/encoding_setting.h"
 
 #include <QCoreApplication>
 #include <QLocale>
@@ -89,6 +90,8 @@ bool differsFromDefault(const PropertySpec &spec, const PropertyTree &properties
 {
     if (!isListKind(spec.kind)) {
         const QByteArray value = propertyValue(spec, properties).trimmed();
+        if (spec.kind == PropertyKind::Encoding && value == encodingAsDeclared)
+            return false; // Every new connector starts with it.
         return value.compare(spec.defaultValue.trimmed(), spec.choiceCase) != 0;
     }
 

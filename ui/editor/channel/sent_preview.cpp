@@ -281,7 +281,7 @@ void SentPreview::showResult()
     }
 
     if (authoring::isWithheld(*own)) {
-        const QString reason = mask.sentence(errorReason(own->processingError)).left(1000);
+        const QString reason = mask.sentence(authoring::withheldReason(*own)).left(1000);
         return showNotice(tr("Nothing would be sent: %1").arg(reason));
     }
 

@@ -627,7 +627,7 @@ void PreviewPane::showStage(Tab tab, const Message &message)
     const bool isCompared = tab == Sent || (tab == Output && after != ContentType::Response);
     const ConnectorMessage *sender = findConnector(message, connector());
     if (tab == Sent && content.content && authoring::isWithheld(*sender)) {
-        const QString reason = currentMask().sentence(errorReason(sender->processingError));
+        const QString reason = currentMask().sentence(authoring::withheldReason(*sender));
         return m_stage->setNotice(tr("Nothing would be sent: %1").arg(reason.left(1000)),
                                   Token::Error);
     }
