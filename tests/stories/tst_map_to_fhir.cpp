@@ -130,6 +130,9 @@ private Q_SLOTS:
 
         QVERIFY(open({u"Source"_s, u"Transformer"_s}) && write("sampleFilter", u"PID"_s));
         QVERIFY(dragToSteps(u"['PID.3.1']"_s));
+        // Without a choice, a message with different identifiers would fail.
+        QVERIFY(m_user->open(u"${patientIdentifierListIdNumber}"_s, ConversionColumn)
+                && m_user->answer(u"Take the first"_s));
 
         QVERIFY(open({u"Destinations"_s}));
         QVERIFY(counted(2, m_user->chooseFromMenu("addDestination", {u"HTTP Sender"_s})));

@@ -154,7 +154,9 @@ private Q_SLOTS:
 
     void storedShapesShowWhatAnEditBreaks()
     {
-        start(channelWith({scriptStep("Visit", "")}));
+        PropertyTree tree = channelWith({scriptStep("Visit", "")});
+        connectorElement(tree, 1)->set("properties/script", "connectorMessage.getEncodedData();");
+        start(tree);
         for (const QByteArray &content :
              {admission("One"), withoutVisit(), admission("Two").replace("^MR", "^MR~99^^^SSA^SS"),
               admission("Three"), admission("Four")}) {
@@ -173,7 +175,7 @@ private Q_SLOTS:
         setScript(needsVisit
                   + "\nmsg['PID']['PID.2']['PID.2.1'] = "
                     "msg['PID']['PID.3']['PID.3.1'].toString().replace(/\\n/g, '');");
-        QCOMPARE(summary(), u"1 of 3 would fail"_s);
+        QCOMPARE(summary(), u"2 of 3 would fail"_s); // The second has XML in PID-2.
         QVERIFY(m_user->click("sampleStatus") && m_user->click("sampleVariations"));
         VERIFY_CONTAINS(m_user->rows("sampleTable"), u"line 2: No visit for Novisit"_s);
         VERIFY_CONTAINS(m_user->rows("sampleTable"), u"PID-3 repeats|Variation|"_s);

@@ -199,8 +199,7 @@ private Q_SLOTS:
         QVERIFY2(pathOf(window).endsWith(u"Publish · Sent|Broker: order · In the outbound store"_s),
                  qPrintable(pathOf(window)));
         QVERIFY(await(services.broker.goOnline(0)));
-        QTRY_VERIFY_WITH_TIMEOUT(pathOf(window).endsWith(u"Accepted by the broker"_s),
-                                 pollTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(pathOf(window).endsWith(u"No subscriber"_s), pollTimeoutMs);
         QVERIFY(clickStep(window, u"Broker"_s));
         QCOMPARE(window.page()->location().page, PageId::Broker);
     }

@@ -563,7 +563,8 @@ private Q_SLOTS:
     {
         QVERIFY(start(u"File Writer"_s));
         QVERIFY(configure({u"host=/out"_s, u"outputPattern=${famly}.txt"_s, u"template=Hello"_s}));
-        QVERIFY(window().find<QLabel>("sentRemark")->text().startsWith(u"${famly} has no value"_s));
+        QVERIFY2(request().startsWith(u"Nothing would be sent: ${famly} has no value"_s),
+                 qPrintable(request()));
         const QString id = QString::number(document()->channel().destinations.front().metaDataId);
         QVERIFY(window().open(u"steps"_s, {id, u"transformer"_s}));
         QVERIFY(std::ranges::any_of(window().page()->findChildren<QLabel *>(), [](QLabel *label) {

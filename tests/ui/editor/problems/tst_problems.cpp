@@ -506,6 +506,7 @@ void tst_Problems::destinationsAreTriedOnRequest()
         connector.child("properties")->children.clear();
         connector.set("properties/remoteAddress", "127.0.0.1");
         connector.set("properties/remotePort", "1"); // nobody listens there
+        connector.set("properties/template", "${message.encodedData}");
     });
     QVERIFY(waitForIdle());
     QVERIFY(m_list->isCurrent(id) && m_channels->find(id));

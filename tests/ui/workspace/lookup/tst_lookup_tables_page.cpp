@@ -186,9 +186,9 @@ private Q_SLOTS:
 
     void importsEditsAndExportsALargeTable()
     {
-        QByteArray csv = "key,value\n";
+        QByteArray csv = "\"key\",\"value\"\r\n";
         for (int i = 100000; i < 150000; ++i)
-            csv += QByteArray::number(i) + ",\"a, \"\"b\"\"\"\n";
+            csv += '"' + QByteArray::number(i) + "\",\"a, \"\"b\"\"\"\r\n";
         m_page->importFile(m_workspace->file(u"bad.csv"_s, "a,b,c\n"));
         QVERIFY(notice().contains(u"Row 1") && !m_page->isModified());
         m_page->importFile(m_workspace->file(u"Loinc.csv"_s, csv));
