@@ -513,6 +513,10 @@ std::pair<QString, Token> PreviewPane::status() const
     }
     if (!warnings.isEmpty())
         warnings = statuses + warnings;
+    if (hasError && !warnings.isEmpty()) { // They name the damage that has kept it from being sent.
+        warnings.removeDuplicates();
+        return {warnings.join(u" · "_s), Token::Error};
+    }
     if (const auto found = run->outputProblems.find(connector());
         found != run->outputProblems.end())
         warnings << found->second;
