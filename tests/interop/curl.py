@@ -136,7 +136,8 @@ def form_fields_are_utf8(box):
     expect([each["outcome"] for each in box.engine.messages("in")][1], "failed")
     upload = body.replace('name="name"', 'name="name"; filename="a.txt"')
     request = post(upload.encode(), "Content-Type: multipart/form-data; boundary=B")
-    assert ">ZoÃ«</Content>".encode() in listener.raw(request)
+    assert ">ZoÃ«</Content>".encode() not in listener.raw(request)  # A file is read as ISO-8859-1.
+    expect([each["outcome"] for each in box.engine.messages("in")][2], "failed")
 
 
 @check
@@ -175,7 +176,7 @@ def malformed_requests_get_an_error(box):
         expect((request[:120], wrapped.status(request)), (request[:120], status))
     expect(batch.status(post(b"a", "Content-Type: image/png")), 415)
     expect(batch.status(post(b"a")), 400)
-    expect((wrapped.received(), batch.received()), (0, 0))
+    expect((wrapped.received(), batch.received()), (1, 0))
     document = ET.fromstring(wrapped.curl("-g", "-F", "note=a<b", path="/?a[]=1&2=x")[1])
     expect(
         [

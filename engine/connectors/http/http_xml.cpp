@@ -44,7 +44,7 @@ qsizetype escapedContentSize(const QByteArray &text)
     return size;
 }
 
-// An uploaded file is no field: a script may recover its bytes from ISO-8859-1.
+// An uploaded file is no field, and is read like the body of a request.
 QByteArray decodeRequestPart(const RequestEncoding &encoding, const QByteArray &body,
                              const HttpHeaders &headers)
 {

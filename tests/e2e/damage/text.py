@@ -281,7 +281,7 @@ def no_receiver_gets_garbled_text(box):
                 Channel("http", inbound="JSON", step="1;"), b'["\xb5g"]', invalid, "text/json"
             ),
             "preprocessor": Case(Channel(step=COPY_NAME, settings=TRIMS), LATIN, invalid),
-            "relay with a preprocessor": Case(Channel(settings=TRIMS), LATIN + b" ", LATIN.strip()),
+            "relay with a preprocessor": Case(Channel(settings=TRIMS), LATIN + b" ", invalid),
             "variable of a preprocessor": Case(
                 Channel(
                     template="${v}",

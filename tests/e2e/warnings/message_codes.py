@@ -393,7 +393,7 @@ def the_preview_prints_each_finding_once_with_its_connector(box):
         assert line.endswith(f"[{case.code}]"), line
         expect("Source" in line, "${message" in case.template)
 
-        set_level(box, case.code, "off")
+        set_level(box, case.code, "off", "--yes")
         assert b"warning" not in box.run(*command).stderr
 
 
