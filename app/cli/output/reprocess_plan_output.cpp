@@ -79,6 +79,9 @@ ReasonText reasonText(ReplacementReason reason)
     case EarlierTry: return {u"earlier-try"_s, u"their sender has since sent an equal message"_s};
     case RoutedAgain: return {u"routed-again"_s, u"their sender has since routed other messages"_s};
     case Corrected: return {u"corrected"_s, u"they have since been corrected or resent"_s};
+    case Overtaken:
+        return {u"overtaken"_s,
+                u"a newer message with the same patient, type and order has overtaken them"_s};
     }
     Q_UNREACHABLE();
 }

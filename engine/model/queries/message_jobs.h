@@ -217,6 +217,7 @@ enum class ReplacementReason {
     EarlierTry, ///< Its sender got an error, and has sent an equal message since.
     RoutedAgain, ///< A sender on its route has run again, and has routed other messages.
     Corrected, ///< A user has since sent a copy of it.
+    Overtaken, ///< The destination has since got one with the same patient, type and order.
 };
 
 /// The later message that may have replaced a failed one.

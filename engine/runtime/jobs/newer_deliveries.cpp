@@ -76,11 +76,15 @@ Result<std::optional<NewerDeliveries::ByDestination>> NewerDeliveries::newest(
         for (const auto &[destination, deliveries] : m_deliveries[key]) {
             for (const auto &[issuer, newest] : deliveries.byIssuer) {
                 if (!orders.canBeToldFrom(issuer))
-                    found[destination].push_back(newest);
+                    found[destination].related.push_back(newest);
             }
             for (const QString &number : orders.numbers) {
                 if (deliveries.byNumber.contains(number))
-                    found[destination].push_back(deliveries.byNumber.at(number));
+                    found[destination].related.push_back(deliveries.byNumber.at(number));
+            }
+            for (const OrderNumbers::Topic &topic : orders.topicsThatOvertake()) {
+                if (deliveries.byTopic.contains(topic))
+                    found[destination].overtaking.push_back(deliveries.byTopic.at(topic));
             }
         }
     }
@@ -172,6 +176,8 @@ std::vector<MessageId *> NewerDeliveries::entriesOf(const ReadMessage &message)
             entries.push_back(&(deliveries.byIssuer[message.orders.issuer].*member));
             for (const QString &number : message.orders.numbers)
                 entries.push_back(&(deliveries.byNumber[number].*member));
+            for (const OrderNumbers::Topic &topic : message.orders.topics())
+                entries.push_back(&(deliveries.byTopic[topic].*member));
         }
     }
     return entries;

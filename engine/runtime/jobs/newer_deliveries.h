@@ -35,7 +35,15 @@ public:
         MessageId sent = 0;
         MessageId queued = 0;
     };
-    using ByDestination = std::map<MetaDataId, std::vector<Newest>>;
+    /// The newest messages at one destination that bear on a given one.
+    struct Rivals
+    {
+        /// One for each of its order numbers, and for each kind that cannot be told from it.
+        std::vector<Newest> related;
+        /// One for each of its OrderNumbers::topicsThatOvertake().
+        std::vector<Newest> overtaking;
+    };
+    using ByDestination = std::map<MetaDataId, Rivals>;
 
     /// Covers the messages of a channel from the ID `since` on. Results are incomplete once `stop`
     /// is requested. `reader` must outlive this object.
@@ -45,9 +53,8 @@ public:
     /// Looks for the patients of these messages in one pass, so that newest() need not for each.
     /// Returns whether any of them has an identifier in Raw that the key reads.
     Result<bool> prepareFor(const std::vector<MessageId> &ids);
-    /// Returns the newest messages that can make `source` outdated: one for each of its order
-    /// numbers, and one for each kind of message that cannot be told from it. Returns nothing if
-    /// its patient is unknown.
+    /// Returns the newest messages that can make `source` outdated, or nothing if its patient is
+    /// unknown.
     Result<std::optional<ByDestination>> newest(const ConnectorMessage &source);
 
 private:
@@ -61,6 +68,7 @@ private:
     {
         std::map<OrderNumbers::Issuer, Newest> byIssuer;
         std::map<QString, Newest> byNumber;
+        std::map<OrderNumbers::Topic, Newest> byTopic;
     };
     struct ReadMessage
     {

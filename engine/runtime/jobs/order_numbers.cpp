@@ -72,6 +72,8 @@ void addOrderNumber(OrderNumbers &found, NumberIssuer issuer, const QString &tex
         return;
 
     found.numbers.insert(number);
+    if (issuer != NumberIssuer::None)
+        found.ownNumbers.insert(number);
     if (issuer != NumberIssuer::None && issuer != found.issuer)
         found.issuer = found.issuer == NumberIssuer::None ? issuer : NumberIssuer::Any;
 }
@@ -88,11 +90,12 @@ OrderNumbers numbersInHl7(const QByteArray &content)
     const auto valuesAt = [&](const QString &path) {
         return wholeValuesOf(*FieldSelector::parse(path), content, outline);
     };
+    const QStringList codes = valuesAt(u"MSH-9.1"_s);
+    OrderNumbers found{.messageCode = codes.value(0)};
     // It changes the patient's record, whichever orders or charges it carries along.
-    if (valuesAt(u"MSH-9.1"_s).contains(u"ADT"_s))
-        return {};
+    if (codes.contains(u"ADT"_s))
+        return found;
 
-    OrderNumbers found;
     for (const NumberField &field : hl7NumberFields()) {
         for (const QString &value : wholeValuesOf(field.selector, content, outline))
             addOrderNumber(found, field.issuer, value);
@@ -174,6 +177,24 @@ bool OrderNumbers::canBeToldFrom(Issuer other) const
     if (issuer == Issuer::None || other == Issuer::None)
         return false;
     return issuer == other || issuer == Issuer::Any || other == Issuer::Any;
+}
+
+std::vector<OrderNumbers::Topic> OrderNumbers::topicsThatOvertake() const
+{
+    std::vector<Topic> all = topics();
+    if (!ownNumbers.empty())
+        std::erase(all, Topic(messageCode, {}));
+    return all;
+}
+
+std::vector<OrderNumbers::Topic> OrderNumbers::topics() const
+{
+    if (messageCode.isEmpty())
+        return {};
+    std::vector<Topic> all{{messageCode, {}}};
+    for (const QString &number : ownNumbers)
+        all.emplace_back(messageCode, number);
+    return all;
 }
 
 OrderNumbers orderNumbersIn(const QByteArray &content)

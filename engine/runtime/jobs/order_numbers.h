@@ -4,6 +4,7 @@
 #include <QString>
 
 #include <set>
+#include <vector>
 
 namespace millrace {
 
@@ -23,10 +24,20 @@ struct OrderNumbers
     /// Includes those of parents and of replaced documents. They have neither namespaces nor
     /// leading zeros, and are in lowercase.
     std::set<QString> numbers = {};
+    std::set<QString> ownNumbers = {}; ///< Those of `numbers` that are not of something related.
+    QString messageCode = {}; ///< MSH-9.1, or empty for other formats.
 
     /// Returns whether a message with numbers from `other` is about something else if it shares
     /// none of `numbers`.
     bool canBeToldFrom(Issuer other) const;
+
+    /// A message code and an order number. Without a number, it stands for any order.
+    using Topic = std::pair<QString, QString>;
+    /// Returns the topics of which a newer message must have one to overtake this one: its own
+    /// orders, or any if it has none. Only HL7 v2 has topics.
+    std::vector<Topic> topicsThatOvertake() const;
+    /// Returns the topics that this message has as the newer one.
+    std::vector<Topic> topics() const;
 };
 
 /// Reads the numbers from HL7 v2 content, in ER7 or XML, from CDA, or from FHIR in JSON or XML.

@@ -110,7 +110,11 @@ Result<void> ReprocessJobs::Run::prepare(qint64 id, std::optional<ReprocessWay> 
             if (item.request == m_planners.size())
                 ids.push_back(item.messageId);
         }
-        if (!ids.empty() && request.outdated == ReprocessRequest::Outdated::LeaveOut)
+        // A failure may have been overtaken while the job was paused.
+        const bool holdsBackOvertaken = request.isRepair()
+            && request.possiblyReplaced == ReprocessRequest::PossiblyReplaced::HoldBack;
+        const bool leavesOutOutdated = request.outdated == ReprocessRequest::Outdated::LeaveOut;
+        if (!ids.empty() && (holdsBackOvertaken || leavesOutOutdated))
             RETURN_IF_ERROR(planner.findOutdated(ids, m_control.stop));
         m_planners.push_back(std::move(planner));
     }

@@ -189,6 +189,20 @@ bool hasLeftValues(const SkippedDestination &skipped)
     return !skipped.channelMap.isEmpty() || std::ranges::any_of(skipped.responseMap, hasText);
 }
 
+// Returns the newest of `deliveries` if it was received after the message `id`.
+std::optional<Replacement> overtakerAmong(const std::vector<NewerDeliveries::Newest> &deliveries,
+                                          MessageId id)
+{
+    Replacement newest{.reason = ReplacementReason::Overtaken};
+    for (const auto &[sent, queued] : deliveries) {
+        if (std::max(sent, queued) > newest.by) {
+            newest.by = std::max(sent, queued);
+            newest.wasSent = sent >= queued;
+        }
+    }
+    return newest.by > id ? std::optional(newest) : std::nullopt;
+}
+
 } // namespace
 
 // The message to send again, and the related messages that affect the choice of destinations.
@@ -583,7 +597,7 @@ Result<bool> ReprocessPlanner::addNewer(const Subject &subject, MessageFacts &fa
         const bool isWaiting = destination.state == DestinationFacts::State::Waiting;
         const bool keepsPlace = isWaiting && replacesQueued();
         MessageId newer = 0;
-        for (const auto &[sent, queued] : (*newest)[destination.id]) {
+        for (const auto &[sent, queued] : (*newest)[destination.id].related) {
             const MessageId other = keepsPlace ? sent : std::max(sent, queued);
             if (other > subject.firstId && !copiesTo(other, destination.id))
                 newer = std::max(newer, other);
@@ -593,6 +607,10 @@ Result<bool> ReprocessPlanner::addNewer(const Subject &subject, MessageFacts &fa
         const bool mayGoThere = !m_request.isRepair() || destination.lacksMessage() || isWaiting;
         if (destination.hasNewer && mayGoThere)
             facts.newerIds.insert(newer);
+        if (m_request.isRepair() && destination.lacksMessage() && !destination.replacement) {
+            destination.replacement = overtakerAmong((*newest)[destination.id].overtaking,
+                                                     subject.firstId);
+        }
     }
     return true;
 }

@@ -102,7 +102,8 @@ private:
                                      const ConnectorConfig &destination) const;
     Result<DownstreamFacts> downstreamOf(const MessageFamily &family, MetaDataId connector) const;
     Result<void> addReplacements(const Subject &subject, MessageFacts &facts) const;
-    /// Sets DestinationFacts::hasNewer. Returns false if the message cannot be checked.
+    /// Sets DestinationFacts::hasNewer, and the replacement of a failure that was overtaken.
+    /// Returns false if the message cannot be checked.
     Result<bool> addNewer(const Subject &subject, MessageFacts &facts) const;
     /// Returns whether this request also sends a copy of the message `id` to `destination`.
     bool copiesTo(MessageId id, MetaDataId destination) const;

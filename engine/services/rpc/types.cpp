@@ -293,7 +293,7 @@ ENUM(StoredContentObstacle, NoContent, Script, MapsNotStored, Address, Imported,
 ENUM(StoredContentConcern, ChannelEdited, CodeEdited, ConfigurationMapEdited, LookupTableEdited,
      EditsUnknown, EarlierUndelivered, FollowerSkipped, PostprocessorSkipped, EarlierRun,
      ChannelWriter, ResponseTransformer, Damaged);
-ENUM(ReplacementReason, EarlierTry, RoutedAgain, Corrected);
+ENUM(ReplacementReason, EarlierTry, RoutedAgain, Corrected, Overtaken);
 ENUM(ResolveRequest::Reach, Path, Message);
 ENUM(ResolveRequest::Action, Resolve, Reopen);
 ENUM(ResolveRequest::Subject, AsSearched, Failures, Warnings);

@@ -29,8 +29,9 @@ def serve_with_newer(box, identifier, settings=None):
 def the_identifier_of_the_patient_is_the_default_key(box):
     serve_with_newer(box, "4711")
     plan = reprocess(box, "--dry-run")
-    expect((plan["keyColumn"], plan["outdated"], plan["unchecked"]), ("Patient", 1, 1))
-    reprocess(box, "--leave-out-outdated")
+    expect((plan["keyColumn"], plan["messages"], plan["unchecked"]), ("Patient", 2, 1))
+    expect(plan["possiblyReplaced"]["reasons"], {"overtaken": 1})
+    reprocess(box)
     expect(outcomes(box), ["failed"] + ["delivered"] * 4)
 
 
@@ -79,9 +80,10 @@ def no_column_is_guessed_from_its_name(box):
     serve_with_columns(box, peer, step, "PATIENT_NAME", "MRN")
     other = update("815", "Doe")
     fail_then_deliver(box, peer, [update("4711", "Unknown"), other], [update("4711", "Doe")])
-    plan = reprocess(box, "--dry-run")
+    planning = "--dry-run", "--include", "possibly-replaced"
+    plan = reprocess(box, *planning)
     expect((plan["keyColumn"], plan["outdated"], plan["newer"]), ("Patient", 1, [3]))
-    expect(reprocess(box, "--dry-run", "--key-column", "mrn")["outdated"], 2)
+    expect(reprocess(box, *planning, "--key-column", "mrn")["outdated"], 2)
     reprocess(box, "--leave-out-outdated")
     expect(peer.received, [other.encode()])
 
@@ -107,11 +109,42 @@ def without_either_the_command_asks_for_a_column(box):
     assert "--key-column" in said and "PATIENT_ID" in said, said
 
 
+def message(patient, kind, segments):
+    return update(patient, 1).replace("ADT^A08", kind) + segments + "\r"
+
+
+@check
+def a_repair_holds_back_what_its_own_kind_has_overtaken(box):
+    result, admission = ("ORU^R01", "OBR|1|P1|F1"), ("ADT^A01", "PV1|1")
+    parent = "|" * 26 + "P0^F0"
+    pairs = [  # The failed message, the newer one, and whether the first is still sent.
+        (admission, ("ADT^A03", "PV1|1"), False),
+        (result, ("ORU^R01", "OBR|1||F1\rNTE|1||corrected"), False),
+        (("ORU^R01", "OBR|1"), result, False),
+        (result, admission, True),
+        (admission, result, True),
+        (result, ("ORU^R01", "OBR|1|P2|F2"), True),
+        (result, ("ORU^R01", "OBR|1"), True),
+        (("ORM^O01", "ORC|NW|P1"), result, True),
+        (("ORU^R01", "OBR|1|P1|F1" + parent), ("ORU^R01", "OBR|1|P2|F2" + parent), True),
+    ]
+    peer = Peer(box, Http, reply(500))
+    box.serve(box.channel("out", None, http_sender(peer)))
+    failed, newer = ([message(n, *pair[at]) for n, pair in enumerate(pairs, 1)] for at in (0, 1))
+    # Failures of one patient do not hold each other back.
+    stay = [message(99, *admission), message(99, "ADT^A03", "PV1|1")]
+    fail_then_deliver(box, peer, failed + stay, newer)
+    assert "--include possibly-replaced" in warnings(box)
+    sent = [text for text, pair in zip(failed, pairs) if pair[2]] + stay
+    expect(peer.received, [text.encode() for text in sent])
+
+    accept(peer)
+    reprocess(box, "--include", "possibly-replaced")
+    expect(peer.received, [text.encode() for text in failed if text not in sent])
+
+
 @check
 def only_a_message_about_another_order_is_ignored(box):
-    def message(patient, kind, segments):
-        return update(patient, 1).replace("ADT^A08", kind) + segments + "\r"
-
     result = "ORU^R01", "OBR|1|P1|F1"
     pairs = [  # The failed message, the newer one, and whether the first is still sent.
         (result, ("ORU^R01", "OBR|1|P2|F2"), True),

@@ -120,6 +120,13 @@ QString replacementText(MessageId id, const Replacement &replacement)
             : ReprocessPlanTr::tr(
                   "Message %1 has the copy %2, which has not been sent successfully.");
         break;
+    case ReplacementReason::Overtaken:
+        text = replacement.wasSent
+            ? ReprocessPlanTr::tr("Message %1 was overtaken by message %2 for the same patient, "
+                                  "which was sent.")
+            : ReprocessPlanTr::tr("Message %1 was overtaken by message %2 for the same patient, "
+                                  "which is queued.");
+        break;
     }
     return text.arg(QString::number(id), QString::number(replacement.by));
 }
