@@ -26,6 +26,7 @@ millrace_add_module(millrace_authoring
         built_in_channels.cpp
         channel_parts.cpp
         channel_routes.cpp
+        channel_templates.cpp
         connector_element.cpp
         connector_forms.cpp
         connector_types.cpp
@@ -78,6 +79,7 @@ millrace_add_module(millrace_authoring
         mapping/template_items.cpp
         message_file.cpp
         messaging_channels.cpp
+        new_channel.cpp
         patient_fields.cpp
         rule_label.cpp
         samples/hl7_problems.cpp
@@ -90,6 +92,7 @@ millrace_add_module(millrace_authoring
         search_reading.cpp
         sent_content.cpp
         sent_request.cpp
+        starting_values.cpp
         text_file.cpp
         variable_rename.cpp
         windows_paths.cpp

@@ -2,7 +2,9 @@
 #include "engine/authoring/adt_example.h"
 
 #include "engine/authoring/built_in_channels.h"
+#include "engine/authoring/channel_templates.h"
 #include "engine/authoring/documents.h"
+#include "engine/authoring/starting_values.h"
 
 namespace millrace::authoring::adt_example {
 
@@ -15,30 +17,38 @@ PropertyTree standaloneChannel()
     return *readElement(builtInFile(u":/examples/adt_example.xml"_s));
 }
 
-// Has no queue, so that every storage mode can be tried.
-PropertyTree mllpToFile(const TemplateValues &values)
+void useSettingsOf(PropertyTree &destination, const PropertyTree &channel)
 {
-    PropertyTree channel = *readElement(filledTemplate(u":/templates/mllp_to_file.xml"_s, values));
-    PropertyTree &queue = *channel.find(
-        "destinationConnectors/connector/properties/destinationConnectorProperties");
-    queue.set("queueEnabled", "false");
-    queue.set("sendFirst", "false");
-    return channel;
+    const PropertyTree &model = *channel.find("destinationConnectors/connector");
+    *destination.child("properties") = *model.child("properties");
+    destination.set("transportName", model.value("transportName"));
 }
 
-void makeFileWriter(PropertyTree &destination, const QString &folder, const QByteArray &fileName)
+void makeFileWriter(PropertyTree &destination, const QString &folder)
 {
-    *destination.child("properties") =
-        *mllpToFile({{}, 0, folder}).find("destinationConnectors/connector/properties");
-    destination.set("transportName", "File Writer");
-    destination.set("properties/outputPattern", fileName);
+    ChannelRecipe recipe = channelRecipe(u"reader-to-file"_s);
+    recipe.dataType = destination.trimmed("transformer/outboundDataType");
+    useSettingsOf(destination, channelFrom(recipe, {{}, 0, folder}));
+}
+
+void makeLabSender(PropertyTree &destination, int port)
+{
+    useSettingsOf(destination, channelFrom(channelRecipe(u"mllp-to-mllp"_s), {}));
+    PropertyTree &sender = *destination.child("properties");
+    sender.set("remoteAddress", "127.0.0.1");
+    sender.set("remotePort", QByteArray::number(port));
+    // The example shows a queue at work, also with several threads.
+    sender.set("destinationConnectorProperties/sendFirst", "false");
+    sender.set("destinationConnectorProperties/retryIntervalMillis", "2000");
+    sender.set("destinationConnectorProperties/threadAssignmentVariable", "mrn");
 }
 
 } // namespace
 
 QByteArray labFile(int port, const QString &folder)
 {
-    PropertyTree lab = mllpToFile({u"Example lab"_s, port, folder + u"/lab"_s});
+    PropertyTree lab = channelFrom(channelRecipe(u"mllp-to-file"_s),
+                                   {u"Example lab"_s, port, folder + u"/lab"_s});
     lab.set("id", labId.toUtf8());
     lab.set("sourceConnector/properties/sourceConnectorProperties/responseVariable",
             "Auto-generate (Destinations completed)");
@@ -68,23 +78,20 @@ QByteArray channelFile(int port, const QString &folder, const Result<ChannelConf
     channel.set(portPath, QByteArray::number(port));
     std::vector<PropertyTree> &destinations = channel.child("destinationConnectors")->children;
 
-    if (const int labPort = lab ? int(lab->document.number(portPath, 0)) : 0) {
-        PropertyTree &sender = destinations.at(0);
-        *sender.child("properties") = *readElement(
-            filledTemplate(u":/templates/parts/lab_sender.xml"_s, {{}, labPort, {}}));
-        sender.set("transportName", "TCP Sender");
-    }
-
-    makeFileWriter(destinations.at(1), folder + u"/archive"_s, "${message.messageId}.hl7");
-    makeFileWriter(destinations.at(2), folder + u"/ward"_s, "${message.messageId}.hl7");
+    if (const int labPort = lab ? int(lab->document.number(portPath, 0)) : 0)
+        makeLabSender(destinations.at(0), labPort);
+    makeFileWriter(destinations.at(1), folder + u"/archive"_s);
+    makeFileWriter(destinations.at(2), folder + u"/ward"_s);
     return writeProperties(channel);
 }
 
-QByteArray withFileWriter(const QByteArray &example, const QString &folder,
-                          const QByteArray &fileName)
+QByteArray withFileWriter(const QByteArray &example, const QString &folder)
 {
     PropertyTree channel = *readElement(example);
-    makeFileWriter(*channel.find("destinationConnectors/connector"), folder, fileName);
+    PropertyTree &destination = *channel.find("destinationConnectors/connector");
+    makeFileWriter(destination, folder);
+    if (isAwaitedBySender(channel, destination))
+        destination.set("properties/destinationConnectorProperties/queueEnabled", "false");
     return writeProperties(channel);
 }
 

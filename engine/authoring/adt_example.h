@@ -21,9 +21,8 @@ QByteArray labFile(int port, const QString &folder);
 /// Returns the file of the main channel. Unlike resources/examples/adt_example.xml, which needs no
 /// other system, it writes below `folder`, and sends to `lab` if that exists and has a port.
 QByteArray channelFile(int port, const QString &folder, const Result<ChannelConfig> &lab);
-/// Makes the first destination of another example write `fileName` in `folder`.
-QByteArray withFileWriter(const QByteArray &example, const QString &folder,
-                          const QByteArray &fileName);
+/// Makes the first destination of another example write to `folder`.
+QByteArray withFileWriter(const QByteArray &example, const QString &folder);
 /// Returns 20 updates with the control IDs 01 to 20: five for each of four patients in turn.
 std::vector<QByteArray> numberedMessages();
 

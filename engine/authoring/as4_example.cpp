@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/authoring/as4_example.h"
 
-#include "engine/authoring/built_in_channels.h"
+#include "engine/authoring/channel_templates.h"
 
 #include <algorithm>
 
@@ -51,7 +51,33 @@ int portOf(const Result<ChannelConfig> &channel)
 
 QByteArray channelFile(const QString &name, int port, const QString &folder)
 {
-    return filledTemplate(u":/templates/as4_%1.xml"_s.arg(name), {{}, port, folder});
+    ChannelRecipe recipe = channelRecipe(name == u"send" ? u"file-to-as4"_s : u"as4-to-file"_s);
+    const auto describe = [&recipe](const ChannelId &id, const char *title, const char *text) {
+        recipe.settings.insert(recipe.settings.end(),
+                               {{"id", id.toUtf8()}, {"name", title}, {"description", text}});
+    };
+    if (name == u"send") {
+        describe(senderId, "AS4 hospital: send",
+                 "Sends each file in its folder to the archive. The file can have any size.");
+        recipe.destinationName = u"Archive"_s;
+        recipe.settings.emplace_back(QByteArray(destinationSettingsPath) + "exchangeProfile",
+                                     "Example: to archive");
+    } else if (name == u"receipts") {
+        recipe = {.source = recipe.source,
+                  .dataType = recipe.dataType,
+                  .destination = u"Channel Writer"_s,
+                  .destinationName = u"Discard"_s};
+        describe(
+            receiptsId, "AS4 hospital: receipts",
+            "The address to which the archive sends its receipts. They appear on the AS4 page.");
+    } else {
+        describe(receiverId, "AS4 archive: receive",
+                 "Writes each joined message to a file. Stop this channel to watch the hospital "
+                 "retry.");
+    }
+    PropertyTree channel = channelFrom(recipe, {{}, port, folder});
+    channel.find("properties/metaDataColumns")->children.clear();
+    return writeProperties(channel);
 }
 
 as4::Configuration missingConfiguration(const as4::Configuration &existing,

@@ -14,7 +14,7 @@ QByteArray publisherFile()
 QByteArray subscriberFile(const QString &folder)
 {
     return adt_example::withFileWriter(builtInFile(u":/examples/receive_admissions.xml"_s),
-                                       folder + u"/admissions"_s, "${message.messageId}.xml");
+                                       folder + u"/admissions"_s);
 }
 
 std::vector<QByteArray> documents(qint64 first)

@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/authoring/built_in_channels.h"
 
-#include "engine/authoring/documents.h"
 #include "engine/base/check.h"
 #include "engine/base/literals.h"
 #include "engine/channel_xml/workspace_xml.h"
 
 #include <QFile>
-#include <QUuid>
 
 // A static library must initialize its resources explicitly, outside any namespace.
 static void initChannelFiles()
@@ -24,30 +22,6 @@ QByteArray builtInFile(const QString &resource)
     const bool exists = file.open(QIODevice::ReadOnly);
     MILLRACE_CHECK(exists);
     return file.readAll();
-}
-
-QByteArray filledTemplate(const QString &resource, const TemplateValues &values)
-{
-    QByteArray xml = builtInFile(resource);
-    const auto fill = [&xml](const char *placeholder, const QString &value) {
-        xml.replace(QByteArray("{{") + placeholder + "}}", value.toHtmlEscaped().toUtf8());
-    };
-    fill("id", QUuid::createUuid().toString(QUuid::WithoutBraces));
-    fill("name", values.name);
-    fill("port", QString::number(values.port));
-    fill("folder", values.folder);
-    return xml;
-}
-
-Result<PropertyTree> newChannelFrom(const QString &resource, const TemplateValues &values)
-{
-    ASSIGN_OR_RETURN(PropertyTree channel, readElement(filledTemplate(resource, values)));
-    if (!builtInFile(resource).contains("{{id}}")) {
-        channel.set("id", QUuid::createUuid().toByteArray(QUuid::WithoutBraces));
-        channel.set("description", {});
-    }
-    channel.set("name", values.name.toUtf8());
-    return channel;
 }
 
 void replaceMetaDataColumns(PropertyTree &document, const std::vector<MetaDataColumn> &columns)

@@ -1,49 +1,57 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/authoring/messaging_channels.h"
 
-#include "engine/authoring/adt_example.h"
 #include "engine/authoring/broker_address.h"
-#include "engine/authoring/built_in_channels.h"
-#include "engine/authoring/documents.h"
+#include "engine/authoring/channel_templates.h"
 #include "engine/base/literals.h"
 
 namespace millrace::authoring {
 
-Result<PropertyTree> publishingChannel(const publisher::DocumentType &type)
+namespace {
+
+QString dataTypeOfDocuments(const publisher::DocumentType &type)
 {
-    ASSIGN_OR_RETURN(PropertyTree channel,
-                     newChannelFrom(u":/examples/publish_admissions.xml"_s, {}));
-    channel.set("destinationConnectors/connector/properties/documentType", type.name.toUtf8());
+    const QStringList names{u"RAW"_s, u"XML"_s, u"JSON"_s}; // In the order of publisher::Format.
+    return names.at(int(type.format));
+}
+
+} // namespace
+
+PropertyTree publishingChannel(const publisher::DocumentType &type)
+{
+    return channelFrom(
+        {.source = u"Channel Reader"_s,
+         .dataType = dataTypeOfDocuments(type),
+         .destination = u"Document Publisher"_s,
+         .destinationName = u"Publish"_s,
+         .settings = {{QByteArray(destinationSettingsPath) + "documentType", type.name.toUtf8()}}},
+        {});
+}
+
+PropertyTree subscribingChannel(const publisher::DocumentType &type, const QString &clientId,
+                                const QString &folder)
+{
+    ChannelRecipe recipe = channelRecipe(u"queue-to-file"_s);
+    recipe.dataType = dataTypeOfDocuments(type);
+    PropertyTree channel = channelFrom(recipe, {{}, 0, folder});
+    PropertyTree &listener = *channel.find("sourceConnector/properties");
+    listener.set("destinationName", topicOfDocuments(type.name).name.toUtf8());
+    listener.set("topic", "true");
+    listener.set("durableTopic", "true");
+    listener.set("clientId", clientId.toUtf8());
     return channel;
 }
 
-Result<PropertyTree> subscribingChannel(const publisher::DocumentType &type,
-                                        const QString &clientId, const QString &folder)
+PropertyTree as4ListeningChannel(const QString &host, int port, const QString &folder)
 {
-    ASSIGN_OR_RETURN(PropertyTree channel,
-                     newChannelFrom(u":/examples/receive_admissions.xml"_s, {}));
-    channel.set("sourceConnector/properties/destinationName",
-                topicOfDocuments(type.name).name.toUtf8());
-    channel.set("sourceConnector/properties/clientId", clientId.toUtf8());
-    channel.set("destinationConnectors/connector/name", "File");
-    const QByteArrayList endings{".txt", ".xml", ".json"}; // In the order of publisher::Format.
-    return readElement(adt_example::withFileWriter(
-        writeProperties(channel), folder, "${message.messageId}" + endings.at(int(type.format))));
-}
-
-Result<PropertyTree> as4ListeningChannel(const QString &host, int port, const QString &folder)
-{
-    ASSIGN_OR_RETURN(PropertyTree channel,
-                     newChannelFrom(u":/templates/as4_receive.xml"_s, {{}, port, folder}));
+    PropertyTree channel = channelFrom(channelRecipe(u"as4-to-file"_s), {{}, port, folder});
     channel.set("sourceConnector/properties/listenerConnectorProperties/host", host.toUtf8());
     return channel;
 }
 
-Result<PropertyTree> as4SendingChannel(const QString &profile, const QString &folder)
+PropertyTree as4SendingChannel(const QString &profile, const QString &folder)
 {
-    ASSIGN_OR_RETURN(PropertyTree channel,
-                     newChannelFrom(u":/templates/as4_send.xml"_s, {{}, 0, folder}));
-    channel.set("destinationConnectors/connector/name", "Partner");
+    PropertyTree channel = channelFrom(channelRecipe(u"file-to-as4"_s), {{}, 0, folder});
     setExchangeProfile(channel, profile);
     return channel;
 }

@@ -13,6 +13,8 @@
 #include "engine/channel/warnings/kept_bytes_check.h"
 #include "engine/channel/warnings/message_warnings.h"
 #include "engine/channel/warnings/send_checks.h"
+#include "engine/datatype/hl7v2/response_validator.h"
+#include "engine/model/config/retry_settings.h"
 #include "engine/model/diagnostics/diagnostic_table.h"
 #include "engine/model/message/run_record.h"
 #include "engine/text/kept_bytes.h"
@@ -75,6 +77,23 @@ Response warningFailure(const Error &error)
             .error = error.message,
             .retry = SendRetry::Never,
             .failure = SendResult::NotSent};
+}
+
+// A receiver can echo what it was sent, and that can be a NACK itself.
+bool failsOnNack(const Destination &destination, const ConnectorMessage &message)
+{
+    const bool passesNackOn = message.encoded && isNegativeAcknowledgement(message.encoded->data);
+    return RetrySettings::from(destination.config().properties).failsOnNack && !passesNackOn;
+}
+
+Response refusedByNack(Response response)
+{
+    response.status = MessageStatus::Error;
+    response.failure = SendResult::Refused;
+    response.statusMessage = u"NACK sent from receiver. (%1)"_s.arg(
+        negativeAcknowledgementCode(response.message).endsWith('R') ? u"Rejected"_s : u"Error"_s);
+    response.error = response.statusMessage + u"\n\n"_s + QString::fromUtf8(response.message);
+    return response;
 }
 
 // A user who sends damaged content as it is has not agreed to the replacement of a file.
@@ -166,15 +185,19 @@ void DestinationSender::sendAndValidate(const PropertyTree &properties, SendRepo
     if (response.check == ResponseCheck::Validate && response.status == MessageStatus::Sent)
         response = validate(std::move(response));
 
-    // After an ignored NACK the status stays SENT, as in OIE. A NACK from another channel is not
+    // Without Fail on a NACK the status stays SENT, as in OIE. A NACK from another channel is not
     // evaluated, because the routed message's own outcome is more precise.
     const bool isFromChannel = m_destination.connector().onlyRoutes()
         || m_message.routes > routesBefore;
     const std::optional<SendResult> ignored = isFromChannel
         ? std::nullopt
         : resultOfIgnoredNack(m_destination, m_message, response);
-    if (ignored)
+    if (ignored == SendResult::Refused && failsOnNack(m_destination, m_message)) {
+        response = refusedByNack(std::move(response));
+        publishError(m_compiled, m_message, ErrorEventType::ResponseValidation, response.error);
+    } else if (ignored) {
         m_message.addUnconfirmedReason(UnconfirmedReason::IgnoredNack);
+    }
     m_message.sendResult = std::max(earlier, ignored.value_or(response.sendResult()));
     if (m_destination.connector().discards(properties))
         report.resultBeforeDiscarding = earlier;

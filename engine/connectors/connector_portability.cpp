@@ -125,6 +125,11 @@ std::vector<SettingProblem> connectorPortabilityProblems(const ConnectorType &ty
         }
     }
 
+    const bool onlyFailsHere = RetrySettings::from(properties).failsOnNack
+        && !DestinationSettings::from(properties).validateResponse;
+    if (onlyFailsHere)
+        warn(RetrySettings::failsOnNackKey, diagnostic("oie-queue-setting/nack"_code));
+
     if (properties.flag(streamingKey, false))
         warn(streamingKey, diagnostic("oie-no-streaming"_code));
     for (const TlsPlugin &plugin : tlsPlugins()) {

@@ -92,6 +92,19 @@ void addHttpGiveUpSettings(ConnectorType &type)
     });
 }
 
+void addNackSetting(ConnectorType &type)
+{
+    const QByteArray key = RetrySettings::failsOnNackKey;
+    type.optionalElements.push_back({key.left(key.lastIndexOf('/')), key, {}});
+    type.properties.push_back(
+        {.key = key,
+         .kind = PropertyKind::Flag,
+         .defaultValue = "false",
+         .label = SpecText::tr("Fail on a NACK"),
+         .help = SpecText::tr("An HL7 acknowledgment that rejects the message makes it fail. "
+                              "Unlike Validate response, this accepts any other response.")});
+}
+
 void addLongestIntervalSetting(ConnectorType &type)
 {
     addRetrySetting(

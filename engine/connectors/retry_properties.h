@@ -13,6 +13,8 @@ namespace millrace {
 void addGiveUpSetting(ConnectorType &type);
 /// Like addGiveUpSetting(), and also offers the list of statuses that retryAdviceOf() uses.
 void addHttpGiveUpSettings(ConnectorType &type);
+/// Offers "Fail on a NACK", for a destination whose receiver can answer with HL7.
+void addNackSetting(ConnectorType &type);
 /// Offers "Longest retry interval", which any destination can have.
 void addLongestIntervalSetting(ConnectorType &type);
 

@@ -42,7 +42,7 @@
       <maxConnections>20</maxConnections>
       <keepConnectionOpen>true</keepConnectionOpen>
       <dataTypeBinary>false</dataTypeBinary>
-      <charsetEncoding>UTF-8</charsetEncoding>
+      <charsetEncoding asDeclared="true">UTF-8</charsetEncoding>
       <respondOnNewConnection>0</respondOnNewConnection>
       <responseAddress></responseAddress>
       <responsePort></responsePort>
@@ -815,9 +815,9 @@ msg['MSH']['MSH.6']['MSH.6.1'] = 'LAB';</script>
   <properties version="4.5.2">
     <clearGlobalChannelMap>true</clearGlobalChannelMap>
     <messageStorageMode>DEVELOPMENT</messageStorageMode>
-    <encryptData>false</encryptData>
-    <encryptAttachments>false</encryptAttachments>
-    <encryptCustomMetaData>false</encryptCustomMetaData>
+    <encryptData>true</encryptData>
+    <encryptAttachments>true</encryptAttachments>
+    <encryptCustomMetaData>true</encryptCustomMetaData>
     <removeContentOnCompletion>false</removeContentOnCompletion>
     <removeOnlyFilteredOnCompletion>false</removeOnlyFilteredOnCompletion>
     <removeAttachmentsOnCompletion>false</removeAttachmentsOnCompletion>

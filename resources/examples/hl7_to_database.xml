@@ -42,7 +42,7 @@
       <maxConnections>20</maxConnections>
       <keepConnectionOpen>true</keepConnectionOpen>
       <dataTypeBinary>false</dataTypeBinary>
-      <charsetEncoding>UTF-8</charsetEncoding>
+      <charsetEncoding asDeclared="true">UTF-8</charsetEncoding>
       <respondOnNewConnection>0</respondOnNewConnection>
       <responseAddress></responseAddress>
       <responsePort></responsePort>
@@ -196,10 +196,14 @@ function decoded(component) {
       <metaDataId>1</metaDataId>
       <name>Patients</name>
       <properties class="com.mirth.connect.connectors.jdbc.DatabaseDispatcherProperties" version="4.5.2">
-        <pluginProperties></pluginProperties>
+        <pluginProperties>
+          <millrace.GiveUp>
+            <refusals>3</refusals>
+          </millrace.GiveUp>
+        </pluginProperties>
         <destinationConnectorProperties version="4.5.2">
-          <queueEnabled>false</queueEnabled>
-          <sendFirst>false</sendFirst>
+          <queueEnabled>true</queueEnabled>
+          <sendFirst>true</sendFirst>
           <retryIntervalMillis>10000</retryIntervalMillis>
           <regenerateTemplate>false</regenerateTemplate>
           <retryCount>0</retryCount>
@@ -415,9 +419,9 @@ try {
   <properties version="4.5.2">
     <clearGlobalChannelMap>true</clearGlobalChannelMap>
     <messageStorageMode>DEVELOPMENT</messageStorageMode>
-    <encryptData>false</encryptData>
-    <encryptAttachments>false</encryptAttachments>
-    <encryptCustomMetaData>false</encryptCustomMetaData>
+    <encryptData>true</encryptData>
+    <encryptAttachments>true</encryptAttachments>
+    <encryptCustomMetaData>true</encryptCustomMetaData>
     <removeContentOnCompletion>false</removeContentOnCompletion>
     <removeOnlyFilteredOnCompletion>false</removeOnlyFilteredOnCompletion>
     <removeAttachmentsOnCompletion>false</removeAttachmentsOnCompletion>

@@ -38,7 +38,7 @@
       <responseHeaders class="linked-hash-map"></responseHeaders>
       <responseHeadersVariable></responseHeadersVariable>
       <useResponseHeadersVariable>false</useResponseHeadersVariable>
-      <charset>UTF-8</charset>
+      <charset asDeclared="true">UTF-8</charset>
       <contextPath></contextPath>
       <timeout>30000</timeout>
       <staticResources></staticResources>
@@ -231,9 +231,9 @@ else
   <properties version="4.5.2">
     <clearGlobalChannelMap>true</clearGlobalChannelMap>
     <messageStorageMode>DEVELOPMENT</messageStorageMode>
-    <encryptData>false</encryptData>
-    <encryptAttachments>false</encryptAttachments>
-    <encryptCustomMetaData>false</encryptCustomMetaData>
+    <encryptData>true</encryptData>
+    <encryptAttachments>true</encryptAttachments>
+    <encryptCustomMetaData>true</encryptCustomMetaData>
     <removeContentOnCompletion>false</removeContentOnCompletion>
     <removeOnlyFilteredOnCompletion>false</removeOnlyFilteredOnCompletion>
     <removeAttachmentsOnCompletion>false</removeAttachmentsOnCompletion>

@@ -179,9 +179,9 @@
   <properties version="4.5.2">
     <clearGlobalChannelMap>true</clearGlobalChannelMap>
     <messageStorageMode>DEVELOPMENT</messageStorageMode>
-    <encryptData>false</encryptData>
-    <encryptAttachments>false</encryptAttachments>
-    <encryptCustomMetaData>false</encryptCustomMetaData>
+    <encryptData>true</encryptData>
+    <encryptAttachments>true</encryptAttachments>
+    <encryptCustomMetaData>true</encryptCustomMetaData>
     <removeContentOnCompletion>false</removeContentOnCompletion>
     <removeOnlyFilteredOnCompletion>false</removeOnlyFilteredOnCompletion>
     <removeAttachmentsOnCompletion>false</removeAttachmentsOnCompletion>

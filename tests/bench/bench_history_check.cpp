@@ -25,12 +25,10 @@ const QByteArray benchStep =
 ChannelConfig benchChannel(const LabWorkspace &lab, const QByteArray &script,
                            const QByteArray &mode)
 {
-    QFile file(QStringLiteral(MILLRACE_SOURCE_DIR "/resources/templates/mllp_to_nowhere.xml"));
-    if (!file.open(QIODevice::ReadOnly))
-        qFatal("no template");
     PropertyTree document = lab.channel(script, {{"properties/messageStorageMode", mode}}).document;
-    *document.find("destinationConnectors") =
-        *need(authoring::readElement(file.readAll())).find("destinationConnectors");
+    *document.find("destinationConnectors") = *authoring::channelFrom(
+                                                   authoring::channelRecipe(u"mllp"_s), {})
+                                                   .find("destinationConnectors");
     return need(authoring::readChannel(document));
 }
 

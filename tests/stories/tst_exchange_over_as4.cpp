@@ -213,7 +213,8 @@ private:
     {
         CountingUser &user = side.user;
         QVERIFY(user.push("rail.as4") && user.push("emptyStateButton"));
-        QVERIFY(user.fill("name", u"Images"_s) && user.pick("policy", u"Signed, split and join"_s));
+        QVERIFY(user.fill("name", u"Images"_s)
+                && user.pick("policy", u"Signed and encrypted, split and join"_s));
         QVERIFY(direction.isEmpty() || user.pick("direction", direction));
         user.keepScreen("as4-1-new-profile");
         QVERIFY(user.fill("own.id", side.party));

@@ -108,7 +108,7 @@ private Q_SLOTS:
         VERIFY_CONTAINS(responseTo(1), u"Order has no subscriber");
 
         m_user->window()->navigateTo({PageId::Start});
-        QVERIFY(m_user->click("template5") && m_user->write("templateName", u"Ward\n"_s));
+        QVERIFY(m_user->click("template6") && m_user->write("templateName", u"Ward\n"_s));
         const char *nameField = "field.properties/destinationName";
         QCOMPARE(m_user->see<QComboBox>(nameField)->currentText(), QString());
         QVERIFY(m_user->see<QComboBox>(nameField)->findText(u"doc.Order"_s) >= 0);

@@ -9,42 +9,87 @@
 #include "engine/authoring/as4_example.h"
 #include "engine/authoring/broker_example.h"
 #include "engine/authoring/built_in_channels.h"
+#include "engine/authoring/channel_templates.h"
+#include "engine/authoring/connector_types.h"
 #include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
 
 #include <QDateTime>
 #include <QDir>
 #include <QJsonArray>
+#include <QUrl>
 
 namespace millrace::commands {
 
 namespace {
 
-struct NamedTemplate
-{
-    const char *name;
-    const char *file;
-    const char *help;
-};
-
-constexpr NamedTemplate namedTemplates[] = {
-    {"blank", "blank", "A Channel Reader without a destination"},
-    {"mllp", "mllp_to_nowhere", "Receives and stores HL7 v2 on --port"},
-    {"mllp-to-file", "mllp_to_file", "Writes HL7 v2 from --port to --folder"},
-    {"reader-to-file", "reader_to_file", "Writes what is sent to it to --folder"},
-    {"reader-to-queue", "reader_to_queue", "Puts what is sent to it into a queue of the broker"},
-    {"queue-to-file", "queue_to_file", "Writes the messages of a queue to --folder"},
-    {"as4-to-file", "as4_receive", "Receives AS4 on --port, and writes the payloads to --folder"},
-    {"file-to-as4", "as4_send", "Sends the files in --folder over AS4, and deletes them"},
-};
-
 std::string templateList()
 {
     QString text = u"Templates:"_s;
-    for (const NamedTemplate &each : namedTemplates)
-        text += u"\n  %1%2"_s.arg(QString::fromLatin1(each.name).leftJustified(18),
-                                  QLatin1String(each.help));
+    for (const authoring::ChannelRecipe &each : authoring::channelRecipes())
+        text += u"\n  %1%2"_s.arg(each.name.leftJustified(18), each.help);
     return text.toStdString();
+}
+
+// Sets `type` to the connector type that `option` names, if it is given.
+Result<void> readConnectorType(const CommandLine &line, const QString &option, ConnectorMode mode,
+                               QString &type)
+{
+    if (!line.has(option))
+        return {};
+    QStringList names;
+    for (const ConnectorTypeInfo &each : authoring::connectorTypes()) {
+        if (each.mode == mode)
+            names << each.transportName;
+    }
+    type = line.value(option);
+    if (!names.contains(type))
+        return Error{ErrorCode::Invalid, u"%1 takes one of: %2"_s.arg(option, names.join(u", "_s))};
+    return {};
+}
+
+// Returns the template that the arguments name, with the receiver or connectors of the options.
+Result<authoring::ChannelRecipe> chosenRecipe(const CommandLine &line)
+{
+    const QString wanted = line.files.front();
+    const auto &all = authoring::channelRecipes();
+    const auto found = std::ranges::find(all, wanted, &authoring::ChannelRecipe::name);
+    if (found == all.end())
+        return Error{
+            ErrorCode::Invalid,
+            u"there is no template \"%1\"; see millrace help create-channel"_s.arg(wanted)};
+
+    authoring::ChannelRecipe recipe = *found;
+    for (const QString &option : {u"--source"_s, u"--destination"_s}) {
+        if (line.has(option) && wanted != u"blank")
+            return Error{ErrorCode::Invalid, u"only the template blank takes "_s + option};
+    }
+    RETURN_IF_ERROR(readConnectorType(line, u"--source"_s, ConnectorMode::Source, recipe.source));
+    RETURN_IF_ERROR(readConnectorType(line, u"--destination"_s, ConnectorMode::Destination,
+                                      recipe.destination));
+    if (line.has(u"--destination"_s))
+        recipe.destinationName = u"Destination 1"_s;
+
+    const std::pair<QString, bool> needs[] = {{u"--port"_s, recipe.listens()},
+                                              {u"--folder"_s, found->hasFolder()},
+                                              {u"--to"_s, wanted == u"mllp-to-mllp"}};
+    for (const auto &[option, isNeeded] : needs) {
+        if (isNeeded == line.value(option).isEmpty()) {
+            return Error{ErrorCode::Invalid,
+                         u"the template %1 %2 %3"_s.arg(
+                             wanted, isNeeded ? u"needs"_s : u"takes no"_s, option)};
+        }
+    }
+
+    if (line.has(u"--to"_s)) {
+        const QUrl receiver(u"mllp://"_s + line.value(u"--to"_s), QUrl::StrictMode);
+        if (receiver.host().isEmpty() || receiver.port() < 1)
+            return Error{ErrorCode::Invalid, u"--to takes HOST:PORT"_s};
+        const QByteArray sender = authoring::destinationSettingsPath;
+        recipe.settings = {{sender + "remoteAddress", receiver.host().toUtf8()},
+                           {sender + "remotePort", QByteArray::number(receiver.port())}};
+    }
+    return recipe;
 }
 
 // Applies each NAME=VALUE of `option` to the connector's `properties`, which may be null.
@@ -67,27 +112,10 @@ Result<void> applyConnectorOptions(const CommandLine &line, const QString &optio
 // Returns the `<channel>` element that the options describe, and sets `folder` if it needs one.
 Result<PropertyTree> channelFromTemplate(const CommandLine &line, QString &folder)
 {
-    const QString name = line.value(u"--name"_s), wanted = line.files.front();
-    const auto chosen = std::ranges::find_if(namedTemplates, [&wanted](const NamedTemplate &each) {
-        return wanted == QLatin1String(each.name);
-    });
-    if (chosen == std::end(namedTemplates))
-        return Error{
-            ErrorCode::Invalid,
-            u"there is no template \"%1\"; see millrace help create-channel"_s.arg(wanted)};
+    const QString name = line.value(u"--name"_s);
+    ASSIGN_OR_RETURN(const authoring::ChannelRecipe recipe, chosenRecipe(line));
     if (name.isEmpty())
         return Error{ErrorCode::Invalid, u"create-channel needs --name NAME"_s};
-
-    const QString resource = u":/templates/%1.xml"_s.arg(QLatin1String(chosen->file));
-    for (const QString &value : {u"port"_s, u"folder"_s}) {
-        const bool isNeeded = authoring::builtInFile(resource).contains(
-            u"{{%1}}"_s.arg(value).toLatin1());
-        if (isNeeded == line.value(u"--"_s + value).isEmpty()) {
-            return Error{ErrorCode::Invalid,
-                         u"the template %1 %2 --%3"_s.arg(
-                             wanted, isNeeded ? u"needs"_s : u"takes no"_s, value)};
-        }
-    }
 
     ASSIGN_OR_RETURN(const qint64 port, line.number(u"--port"_s, 1, 1, 65535));
     if (line.has(u"--folder"_s)) {
@@ -95,9 +123,7 @@ Result<PropertyTree> channelFromTemplate(const CommandLine &line, QString &folde
         folder = absolute;
     }
 
-    ASSIGN_OR_RETURN(PropertyTree channel,
-                     authoring::newChannelFrom(resource, {name, int(port), folder}));
-    channel.set("description", {});
+    PropertyTree channel = authoring::channelFrom(recipe, {name, int(port), folder});
     RETURN_IF_ERROR(
         applyConnectorOptions(line, u"--set-source"_s, channel.find("sourceConnector/properties")));
     RETURN_IF_ERROR(applyConnectorOptions(
@@ -277,6 +303,9 @@ void addExampleCommands(CommandList &list)
         .option("--name", "NAME", "The name of the channel (required)")
         .option("--port", "N", "The port to listen on")
         .option("--folder", "DIR", "The folder to read or write")
+        .option("--to", "HOST:PORT", "The receiver of mllp-to-mllp")
+        .option("--source", "TYPE", "The source of the template blank, such as 'HTTP Listener'")
+        .option("--destination", "TYPE", "A destination for the template blank")
         .option("--set-source", "NAME=VALUE",
                 "Change an element of the source's properties (repeatable)")
         .option("--set-destination", "NAME=VALUE",
@@ -284,6 +313,7 @@ void addExampleCommands(CommandList &list)
         .footer(templateList())
         .success("Created the channel")
         .example("create-channel mllp-to-file --name ADT --port 6661 --folder received")
+        .example("create-channel mllp-to-mllp --name Relay --port 6661 --to lab.example:6660")
         .example("create-channel reader-to-queue --name Orders --set-destination "
                  "destinationName=orders");
     list.add(Topic::Channel, "example", runExample, "Install and start an example",

@@ -3,6 +3,7 @@
 
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
+#include "engine/datatype/hl7v2/hl7v2_header.h"
 #include "engine/model/message/response.h"
 #include "engine/model/message/response_xml.h"
 #include "engine/model/values/decimal_value.h"
@@ -366,6 +367,9 @@ protected:
             return TemplateValue(qint32(m.sendAttempts));
         if (name == "Status")
             return statusValue(status());
+        if (name == "PatientId") // OIE lacks this one.
+            return TemplateValue(m.encoded ? patientIdOf(m.encoded->data).toByteArray()
+                                           : QByteArray(""));
         if (name == "DestinationIdMap" || name == "DestinationNameMap")
             return TemplateValue(); // OIE gives these only to scripts.
         return ofContent(name);

@@ -124,10 +124,17 @@ bool readsSameRows(const PropertyTree &properties)
         && !sql.contains(timeCondition);
 }
 
+// A script, or a query that changes rows, can mark them itself.
+bool lacksStatementToMarkRows(const PropertyTree &properties)
+{
+    return properties.number("updateMode", 1) != 1 && properties.trimmed("update").isEmpty()
+        && !properties.flag("useScript", false) && !changesRows(properties.value("select"));
+}
+
 std::vector<SettingProblem> databaseReaderWarnings(const PropertyTree &properties)
 {
     std::vector<SettingProblem> problems;
-    if (properties.flag("useScript", false))
+    if (properties.flag("useScript", false) || lacksStatementToMarkRows(properties))
         return problems;
     if (changesRows(properties.value("select"))) {
         problems.push_back({"select", diagnostic("select-changes-rows"_code)});
@@ -184,6 +191,8 @@ Result<std::unique_ptr<SourceConnector>> DatabaseReader::create(ConnectorContext
 {
     const PropertyTree &settings = context.config().properties;
     RETURN_IF_ERROR(checkDatabaseSettings(context));
+    if (lacksStatementToMarkRows(settings))
+        return Error{ErrorCode::Invalid, u"update is empty"_s};
     ASSIGN_OR_RETURN(PollSchedule schedule, PollSchedule::from(settings));
     ASSIGN_OR_RETURN(const TextEncoding encoding, TextEncoding::from(settings, "encoding"));
     return std::unique_ptr<SourceConnector>(

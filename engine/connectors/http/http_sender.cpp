@@ -426,6 +426,7 @@ ConnectorType HttpSender::descriptor()
 
     type.addAction(testConnectionAction("host"), testHttpConnection);
     addHttpGiveUpSettings(type);
+    addNackSetting(type);
     addTlsSettings(type, {TlsRole::Client});
     addOAuthSettings(type);
     type.showWhile({"dataTypeBinary"}, [](const PropertyTree &settings) {

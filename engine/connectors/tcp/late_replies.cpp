@@ -2,6 +2,7 @@
 #include "engine/connectors/tcp/late_replies.h"
 
 #include "engine/datatype/hl7v2/response_validator.h"
+#include "engine/model/config/retry_settings.h"
 
 #include <algorithm>
 
@@ -54,8 +55,9 @@ void LateReplies::examine(const QByteArray &reply)
                 .arg(m_context.config().name, code));
     }
 
-    const bool validates = m_context.config().properties.flag(
-        "destinationConnectorProperties/validateResponse", true);
+    const PropertyTree &settings = m_context.config().properties;
+    const bool validates = RetrySettings::from(settings).failsOnNack
+        || settings.flag("destinationConnectorProperties/validateResponse", true);
     const QString lines = QString::fromUtf8(reply).replace(u'\n', u'\r');
     const QString verdict = lines.mid(lines.indexOf(u"\rMSA"_s) + 1).simplified().left(500);
     const Diagnostic rejection = diagnostic(ids.size() == 1 ? "late-rejection/own"_code

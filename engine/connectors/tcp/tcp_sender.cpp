@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
+#include "engine/connectors/retry_properties.h"
 #include "engine/connectors/send_failure.h"
 #include "engine/connectors/shared_properties.h"
 #include "engine/connectors/tcp/tcp_settings.h"
@@ -163,6 +164,7 @@ ConnectorType TcpSender::descriptor()
     type.externalResources = externalResources;
     type.createDestination = create;
     type.awaitsReply = true;
+    addNackSetting(type);
     type.getsReplyContent = [](const PropertyTree &settings) {
         return !settings.flag("ignoreResponse", false);
     };

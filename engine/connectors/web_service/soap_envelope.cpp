@@ -189,6 +189,9 @@ QByteArray faultEnvelope(SoapVersion version, const SoapFault &fault)
     case SoapFault::Kind::Sender:
         code = version == SoapVersion::Soap11 ? "S:Client" : "S:Sender";
         break;
+    case SoapFault::Kind::Receiver:
+        code = version == SoapVersion::Soap11 ? "S:Server" : "S:Receiver";
+        break;
     }
     const QByteArray reason = xmlTextEscaper.escaped(fault.message.left(1000).toUtf8());
     const QByteArray content = version == SoapVersion::Soap11

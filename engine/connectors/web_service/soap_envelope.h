@@ -59,7 +59,7 @@ Result<MimePart> soapRequest(SoapVersion version, QByteArray envelope, const QBy
 /// Why a request is rejected (SOAP 1.2 part 1, section 5.4).
 struct SoapFault : Error
 {
-    enum class Kind { VersionMismatch, MustUnderstand, Sender };
+    enum class Kind { VersionMismatch, MustUnderstand, Sender, Receiver };
 
     SoapFault(Kind faultKind, const QString &reason)
         : Error{ErrorCode::Invalid, reason}, kind(faultKind)

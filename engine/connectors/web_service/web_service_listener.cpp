@@ -149,8 +149,14 @@ void WebServiceListener::acceptMessage(HttpExchange &exchange)
     const WaitingSender sender([&exchange] { return exchange.hasClientClosed(); });
     const auto answer = [&](const DispatchResult &result) {
         sender.warnIfGone(result);
+        // An empty reply would not tell the sender of the failure, as an HL7 acknowledgment does.
+        const std::optional<Response> &response = result.response;
+        const bool needsFault = response && response->status == MessageStatus::Error
+            && response->message.isEmpty();
+        const SoapFault fault(SoapFault::Kind::Receiver, u"The message could not be processed"_s);
         const Result<void> sent = exchange.respond(
-            utf8Reply(200, mediaType, default_service::reply(m_version, result.response)));
+            needsFault ? utf8Reply(500, mediaType, faultEnvelope(m_version, fault))
+                       : utf8Reply(200, mediaType, default_service::reply(m_version, response)));
         result.delivered(sent ? QString() : sent.error().message);
     };
     auto unanswered = context().dispatchOrReply(std::move(message), {answer});

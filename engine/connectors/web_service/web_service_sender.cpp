@@ -370,6 +370,7 @@ ConnectorType WebServiceSender::descriptor()
 
     addWebServiceActions(type);
     addHttpGiveUpSettings(type);
+    addNackSetting(type);
     addTlsSettings(type, {TlsRole::Client});
     return type;
 }

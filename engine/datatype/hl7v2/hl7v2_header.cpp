@@ -42,6 +42,34 @@ Hl7v2Header readHeader(QByteArrayView message, const Er7ReadOptions &options)
     return header;
 }
 
+QByteArrayView patientIdOf(QByteArrayView message)
+{
+    const Er7Delimiters delimiters = Er7Delimiters::of(trimmed(message));
+    const auto pieceOf = [](QByteArrayView text, QByteArrayView delimiter, int index) {
+        PieceReader pieces(text, delimiter);
+        QByteArrayView piece;
+        for (int at = 0; at <= index; ++at) {
+            if (!pieces.next(piece))
+                return QByteArrayView();
+        }
+        return piece;
+    };
+
+    SegmentReader segments(message, "\r\n");
+    for (QByteArrayView segment; segments.next(segment);) {
+        if (pieceOf(segment, delimiters.field, 0) != "PID")
+            continue;
+        const auto identifierIn = [&](int field) {
+            return pieceOf(
+                pieceOf(pieceOf(segment, delimiters.field, field), delimiters.repetition, 0),
+                delimiters.component, 0);
+        };
+        const QByteArrayView listed = identifierIn(3);
+        return listed.isEmpty() ? identifierIn(2) : listed;
+    }
+    return {};
+}
+
 bool looksLikeXml(QByteArrayView content)
 {
     return trimmed(content).startsWith('<');

@@ -41,6 +41,10 @@ QByteArray headerOfXml(QByteArrayView xml);
 /// Returns MSH-10 of an ER7 or XML message.
 QByteArray controlIdOf(const QByteArray &message, const Er7ReadOptions &options);
 
+/// Returns the first PID-3.1 of an ER7 message as it is written, or else PID-2.1. Empty if the
+/// message has neither.
+QByteArrayView patientIdOf(QByteArrayView message);
+
 /// Returns the text of the first element named `elementName`, or an empty array.
 QByteArray xmlValue(QByteArrayView xml, QByteArrayView elementName);
 

@@ -18,9 +18,12 @@ struct RetrySettings
     static constexpr char statusesKey[] = "pluginProperties/millrace.Refusals/httpStatuses";
     static constexpr char longestIntervalKey[] =
         "pluginProperties/millrace.Backoff/longestIntervalMillis";
+    static constexpr char failsOnNackKey[] = "pluginProperties/millrace.Nack/fails";
 
     int giveUpAfter = 0; ///< The number of refusals that fail a message. Zero means never.
     int longestIntervalMillis = 0; ///< If it is not zero, the retry interval doubles up to this.
+    /// Whether a NACK for the message is a refusal, even if the response is not validated.
+    bool failsOnNack = false;
 
     /// Reads the settings from a connector's `<properties>`.
     static RetrySettings from(const PropertyTree &properties)
@@ -28,7 +31,7 @@ struct RetrySettings
         const auto read = [&properties](const char *key) {
             return int(std::clamp<qint64>(properties.number(key, 0), 0, INT_MAX));
         };
-        return {read(giveUpKey), read(longestIntervalKey)};
+        return {read(giveUpKey), read(longestIntervalKey), properties.flag(failsOnNackKey, false)};
     }
 };
 

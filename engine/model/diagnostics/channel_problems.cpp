@@ -1000,13 +1000,16 @@ std::vector<DiagnosticType> connectorPortabilityRows()
                     "plain text. Install the plugin there, or use a TLS proxy."}}},
         {.code = "oie-queue-setting",
          .category = DiagnosticCategory::Portability,
-         .meaning = "OIE neither gives up on a queued message nor lengthens the retry "
-                    "interval.",
+         .meaning =
+             "OIE ignores Give up after refusals, Longest retry interval and Fail on a NACK.",
          .texts = {{"give-up",
                     "OIE ignores this setting, and retries a refused message forever. Set "
                     "the status to ERROR in a response transformer."},
                    {"longest-interval",
-                    "OIE ignores this setting, and always waits for the retry interval."}}},
+                    "OIE ignores this setting, and always waits for the retry interval."},
+                   {"nack",
+                    "OIE ignores this setting, and counts a rejected message as sent. If the "
+                    "receiver always answers with HL7, turn on Validate Response."}}},
         {.code = "oie-setting-variable",
          .category = DiagnosticCategory::Portability,
          .meaning = "OIE does not resolve variables in the setting.",

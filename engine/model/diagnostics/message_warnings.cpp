@@ -304,10 +304,11 @@ std::vector<DiagnosticType> deliveryWarningRows()
          .category = DiagnosticCategory::Message,
          .meaning = "A receiver's NACK was ignored. The message is "
                     "[Unconfirmed](message_browser.md#outcomes) even if this warning is off.",
-         .remedy = "Turn on Validate Response, with HL7 v2.x as the data type of the response.",
+         .remedy = "Turn on Fail on a NACK, or Validate Response with HL7 v2.x as the data type of "
+                   "the response.",
          .texts = {{"",
-                    "The receiver's NACK was ignored. Turn on Validate Response, with HL7 v2.x "
-                    "as the data type of the response."}}},
+                    "The receiver's NACK was ignored. Turn on Fail on a NACK, or Validate Response "
+                    "with HL7 v2.x as the data type of the response."}}},
         {.code = "late-rejection",
          .category = DiagnosticCategory::Message,
          .level = DiagnosticLevel::Fail,

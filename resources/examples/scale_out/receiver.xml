@@ -42,7 +42,7 @@
       <maxConnections>20</maxConnections>
       <keepConnectionOpen>true</keepConnectionOpen>
       <dataTypeBinary>false</dataTypeBinary>
-      <charsetEncoding>UTF-8</charsetEncoding>
+      <charsetEncoding asDeclared="true">UTF-8</charsetEncoding>
       <respondOnNewConnection>0</respondOnNewConnection>
       <responseAddress />
       <responsePort />
@@ -149,7 +149,7 @@
         <headers class="linked-hash-map"/>
         <sendTimeout>30000</sendTimeout>
         <binary>false</binary>
-        <charsetEncoding>UTF-8</charsetEncoding>
+        <charsetEncoding asDeclared="true">UTF-8</charsetEncoding>
         <template>${message.rawData}</template>
         <destinationConnectorProperties version="4.5.2">
           <queueEnabled>false</queueEnabled>
@@ -368,9 +368,9 @@ channelMap.put('patient', ids.length() &gt; 0 ? ids[0].toString() : '');</script
   <properties version="4.5.2">
     <clearGlobalChannelMap>true</clearGlobalChannelMap>
     <messageStorageMode>PRODUCTION</messageStorageMode>
-    <encryptData>false</encryptData>
-    <encryptAttachments>false</encryptAttachments>
-    <encryptCustomMetaData>false</encryptCustomMetaData>
+    <encryptData>true</encryptData>
+    <encryptAttachments>true</encryptAttachments>
+    <encryptCustomMetaData>true</encryptCustomMetaData>
     <removeContentOnCompletion>false</removeContentOnCompletion>
     <removeOnlyFilteredOnCompletion>false</removeOnlyFilteredOnCompletion>
     <removeAttachmentsOnCompletion>false</removeAttachmentsOnCompletion>

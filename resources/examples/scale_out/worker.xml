@@ -14,7 +14,7 @@
       <startAt>OLDEST</startAt>
       <waitForDelivery>true</waitForDelivery>
       <binary>false</binary>
-      <charsetEncoding>UTF-8</charsetEncoding>
+      <charsetEncoding asDeclared="true">UTF-8</charsetEncoding>
       <sourceConnectorProperties version="4.5.2">
         <responseVariable>None</responseVariable>
         <respondAfterProcessing>true</respondAfterProcessing>
@@ -170,7 +170,7 @@
         <ignoreResponse>false</ignoreResponse>
         <queueOnResponseTimeout>true</queueOnResponseTimeout>
         <dataTypeBinary>false</dataTypeBinary>
-        <charsetEncoding>DEFAULT_ENCODING</charsetEncoding>
+        <charsetEncoding asDeclared="true">DEFAULT_ENCODING</charsetEncoding>
         <template>${message.encodedData}</template>
       </properties>
       <transformer version="4.5.2">
@@ -355,9 +355,9 @@
   <properties version="4.5.2">
     <clearGlobalChannelMap>true</clearGlobalChannelMap>
     <messageStorageMode>PRODUCTION</messageStorageMode>
-    <encryptData>false</encryptData>
-    <encryptAttachments>false</encryptAttachments>
-    <encryptCustomMetaData>false</encryptCustomMetaData>
+    <encryptData>true</encryptData>
+    <encryptAttachments>true</encryptAttachments>
+    <encryptCustomMetaData>true</encryptCustomMetaData>
     <removeContentOnCompletion>false</removeContentOnCompletion>
     <removeOnlyFilteredOnCompletion>false</removeOnlyFilteredOnCompletion>
     <removeAttachmentsOnCompletion>false</removeAttachmentsOnCompletion>

@@ -151,13 +151,13 @@ def parallel_test_messages_show_in_the_threads(box):
 def the_mllp_templates_do_not_answer_a_filtered_message_with_an_error(box):
     rule = """<com.mirth.connect.plugins.javascriptrule.JavaScriptRule><sequenceNumber>0</sequenceNumber>
     <enabled>true</enabled><script>return false;</script></com.mirth.connect.plugins.javascriptrule.JavaScriptRule>"""
-    for name in "mllp_to_file", "mllp_to_nowhere":
-        values = {"id": name, "name": name, "port": reserve_port(), "folder": box.folder}
-        text = (ROOT / f"resources/templates/{name}.xml").read_text()
-        channel = ET.fromstring(re.sub(r"{{(\w+)}}", lambda found: str(values[found[1]]), text))
+    for name, options in ("mllp-to-file", ["--folder", box.folder]), ("mllp", []):
+        port = reserve_port()
+        box.run("create-channel", name, "--name", name, "--port", port, *options)
+        channel = ET.fromstring(box.output("export", "--channel", name))
         channel.find("sourceConnector/filter/elements").append(ET.fromstring(rule))
         box.serve(*box.files([ET.tostring(channel, "unicode")]))
-        reply = Mllp(values["port"]).send(adt(b"1"))
+        reply = Mllp(port).send(adt(b"1"))
         assert b"MSA|AR|" in reply, reply
 
 

@@ -82,7 +82,9 @@ CORRECT = [
 
 def vary(w, step, template=WHOLE, message=RESULT):
     """Returns the arguments that vary `message` for a channel with this step and template."""
-    channel = ET.parse(TESTS.parent / "resources/templates/mllp_to_file.xml").getroot()
+    if not any(w.data.iterdir()):
+        w.run("create-channel", "mllp-to-file", "--name=other", "--port=6661", "--folder", w.folder)
+    channel = ET.fromstring(w.output("export", "--channel", "other"))
     element = ET.SubElement(
         channel.find(SOURCE + "transformer/elements"),
         "com.mirth.connect.plugins.javascriptstep.JavaScriptStep",
@@ -90,8 +92,6 @@ def vary(w, step, template=WHOLE, message=RESULT):
     for key, text in {"sequenceNumber": "0", "enabled": "true", "script": PRELUDE + step}.items():
         ET.SubElement(element, key).text = text
     apply_settings(channel, {"id": "c", "name": "c", DESTINATION + "properties/template": template})
-    if not any(w.data.iterdir()):
-        w.run("import", w.channel("other"))  # Creates the workspace.
     file, sample = w.files([ET.tostring(channel, "unicode"), message])
     return "preview", "--variations", "--channel-file", file, sample
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/authoring/channel_templates.h"
 #include "engine/authoring/documents.h"
 #include "engine/services/engine.h"
 #include "tests/support/mllp_peer.h"
@@ -41,18 +42,17 @@ public:
     ChannelConfig channel(const QByteArray &script,
                           const std::map<QByteArray, QByteArray> &settings = {}) const
     {
-        QFile file(QStringLiteral(MILLRACE_SOURCE_DIR "/resources/templates/mllp_to_file.xml"));
-        if (!file.open(QIODevice::ReadOnly))
-            qFatal("no template");
-        QByteArray xml = file.readAll();
+        PropertyTree document = authoring::channelFrom(authoring::channelRecipe(u"mllp-to-file"_s),
+                                                       {u"Lab"_s, m_port, path("out")});
+        document.set("id", id.toUtf8());
         // A failure of the destination is to be final, and to show in the response.
-        xml.replace("(After source transformer)", "(Destinations completed)")
-            .replace("<queueEnabled>true", "<queueEnabled>false")
-            .replace("<sendFirst>true", "<sendFirst>false");
-        xml.replace("{{id}}", id.toUtf8()).replace("{{name}}", "Lab");
-        xml.replace("{{port}}", QByteArray::number(m_port))
-            .replace("{{folder}}", path("out").toUtf8());
-        PropertyTree document = need(authoring::readElement(xml));
+        document.set("sourceConnector/properties/sourceConnectorProperties/responseVariable",
+                     "Auto-generate (Destinations completed)");
+        PropertyTree &writer = *document.find("destinationConnectors/connector/properties");
+        writer.set("destinationConnectorProperties/queueEnabled", "false");
+        writer.set("outputPattern", "${channelName}-${message.messageId}.hl7");
+        writer.set("errorOnExists", "false");
+        writer.set("temporary", "false");
         PropertyTree step{"com.mirth.connect.plugins.javascriptstep.JavaScriptStep", {}, {}, {}};
         step.set("sequenceNumber", "0");
         step.set("enabled", "true");

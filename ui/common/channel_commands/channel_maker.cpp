@@ -188,19 +188,15 @@ void ChannelMaker::prepareFolder(const QString &folder, const std::function<void
 void ChannelMaker::makeFromTemplate(int templateIndex, const TemplateValues &values)
 {
     const ChannelTemplate chosen = offeredTemplates()[size_t(templateIndex)];
-    Result<PropertyTree> channel = authoring::newChannelFrom(chosen.resource, values);
-    if (!channel) {
-        Q_EMIT failed(tr("The channel was not created."), channel.error().message);
-        return;
+    PropertyTree channel = authoring::channelFrom(authoring::channelRecipe(chosen.recipe), values);
+    for (const QByteArray settings :
+         {authoring::sourceSettingsPath, authoring::destinationSettingsPath}) {
+        if (PropertyTree *queue = channel.find(
+                QByteArray(settings + authoring::destinationNameKey)))
+            queue->text.clear(); // The user chooses it in the editor.
     }
-    authoring::setExchangeProfile(*channel, {}); // It is that of the example, like the queue.
-    for (const QByteArray connector : {"sourceConnector", "destinationConnectors/connector"}) {
-        const QByteArray queue = connector + "/properties/" + authoring::destinationNameKey;
-        if (chosen.unfinishedConnector && channel->find(queue))
-            channel->set(queue, "");
-    }
-    setMetaDataColumns(*channel, m_configurationService.workspaceSettings().newChannelColumns);
-    prepareFolder(values.folder, [this, chosen, xml = writeProperties(*channel)] {
+    setMetaDataColumns(channel, m_configurationService.workspaceSettings().newChannelColumns);
+    prepareFolder(values.folder, [this, chosen, xml = writeProperties(channel)] {
         if (chosen.isBlank || chosen.unfinishedConnector)
             openWhenStored(m_channelService.importXml(xml), chosen.unfinishedConnector);
         else

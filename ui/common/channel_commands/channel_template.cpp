@@ -48,14 +48,14 @@ ExampleFile fileOf(Example example)
 std::vector<ChannelTemplate> channelTemplates()
 {
     return {
-        {ChannelTemplateTr::tr("MLLP → File"), u":/templates/mllp_to_file.xml"_s,
+        {ChannelTemplateTr::tr("MLLP → File"), u"mllp-to-file"_s,
          ChannelTemplateTr::tr("MLLP to File"), true, true},
-        {ChannelTemplateTr::tr("MLLP only"), u":/templates/mllp_to_nowhere.xml"_s,
-         ChannelTemplateTr::tr("MLLP in"), true, false},
-        {ChannelTemplateTr::tr("Channel → File"), u":/templates/reader_to_file.xml"_s,
+        {ChannelTemplateTr::tr("MLLP only"), u"mllp"_s, ChannelTemplateTr::tr("MLLP in"), true,
+         false},
+        {ChannelTemplateTr::tr("Channel → File"), u"reader-to-file"_s,
          ChannelTemplateTr::tr("Reader to File"), false, true},
-        {ChannelTemplateTr::tr("Blank"), u":/templates/blank.xml"_s,
-         ChannelTemplateTr::tr("New channel"), false, false, true},
+        {ChannelTemplateTr::tr("Blank"), u"blank"_s, ChannelTemplateTr::tr("New channel"), false,
+         false, true},
     };
 }
 
@@ -63,22 +63,27 @@ std::vector<ChannelTemplate> offeredTemplates()
 {
     constexpr MetaDataId firstDestination = 1;
     std::vector<ChannelTemplate> all = channelTemplates();
+    all.push_back({.title = ChannelTemplateTr::tr("MLLP → MLLP"),
+                   .recipe = u"mllp-to-mllp"_s,
+                   .defaultName = ChannelTemplateTr::tr("MLLP to MLLP"),
+                   .listens = true,
+                   .unfinishedConnector = firstDestination});
     all.push_back({.title = ChannelTemplateTr::tr("Channel → Queue"),
-                   .resource = u":/templates/reader_to_queue.xml"_s,
+                   .recipe = u"reader-to-queue"_s,
                    .defaultName = ChannelTemplateTr::tr("Reader to Queue"),
                    .unfinishedConnector = firstDestination});
     all.push_back({.title = ChannelTemplateTr::tr("Queue → File"),
-                   .resource = u":/templates/queue_to_file.xml"_s,
+                   .recipe = u"queue-to-file"_s,
                    .defaultName = ChannelTemplateTr::tr("Queue to File"),
                    .writesFiles = true,
                    .unfinishedConnector = sourceMetaDataId});
     all.push_back({.title = ChannelTemplateTr::tr("File → AS4"),
-                   .resource = u":/templates/as4_send.xml"_s,
+                   .recipe = u"file-to-as4"_s,
                    .defaultName = ChannelTemplateTr::tr("File to AS4"),
                    .unfinishedConnector = firstDestination,
                    .readsFiles = true});
     all.push_back({.title = ChannelTemplateTr::tr("AS4 → File"),
-                   .resource = u":/templates/as4_receive.xml"_s,
+                   .recipe = u"as4-to-file"_s,
                    .defaultName = ChannelTemplateTr::tr("AS4 to File"),
                    .listens = true,
                    .writesFiles = true,
@@ -106,7 +111,8 @@ QString folderFor(const QString &name, const QString &parent, const ChannelList 
 
 QByteArray fillTemplate(const ChannelTemplate &channelTemplate, const TemplateValues &values)
 {
-    return authoring::filledTemplate(channelTemplate.resource, values);
+    return writeProperties(
+        authoring::channelFrom(authoring::channelRecipe(channelTemplate.recipe), values));
 }
 
 int defaultPortOf(Example example)
@@ -125,8 +131,7 @@ QByteArray exampleChannel(int port, Example example, const QString &folder)
     QByteArray xml = authoring::builtInFile(fileOf(example).resource);
     xml.replace(portElement(defaultPortOf(example)), portElement(port));
     if (example == Example::Fhir && !folder.isEmpty())
-        return authoring::adt_example::withFileWriter(xml, folder + u"/fhir"_s,
-                                                      "patient-${message.messageId}.json");
+        return authoring::adt_example::withFileWriter(xml, folder + u"/fhir"_s);
     return folder.isEmpty() ? xml : authoring::withOutputFolder(xml, folder);
 }
 

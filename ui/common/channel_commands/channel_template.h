@@ -6,6 +6,7 @@
 /// missing one is a programming error and asserts. UI thread only.
 
 #include "engine/authoring/built_in_channels.h"
+#include "engine/authoring/channel_templates.h"
 
 #include <QByteArray>
 #include <QString>
@@ -17,24 +18,24 @@ namespace millrace::ui {
 
 class ChannelList;
 
-/// Describes a channel file with placeholders.
+/// How the window offers a template.
 struct ChannelTemplate
 {
     QString title; ///< The button label.
-    QString resource; ///< The Qt resource path.
+    QString recipe; ///< The name of its authoring::ChannelRecipe.
     QString defaultName; ///< The suggested channel name.
     bool listens = false; ///< Needs a port.
     bool writesFiles = false; ///< Needs a folder.
     bool isBlank = false; ///< Is opened in the editor instead of being deployed.
-    /// If set, the channel is not deployed, but opened at this connector, which needs the name of a
-    /// queue or an exchange profile.
+    /// If set, the channel is not deployed, but opened at this connector, which needs an address,
+    /// or the name of a queue or an exchange profile.
     std::optional<MetaDataId> unfinishedConnector = {};
-    bool readsFiles = false; ///< Needs a folder of its own, whose files it deletes.
+    bool readsFiles = false; ///< Needs a folder of its own, whose files it takes.
 };
 
 /// Returns the templates that need nothing else in the workspace, with translated titles.
 std::vector<ChannelTemplate> channelTemplates();
-/// Returns channelTemplates(), followed by those for the broker and AS4.
+/// Returns channelTemplates(), followed by those that need a receiver, the broker or AS4.
 std::vector<ChannelTemplate> offeredTemplates();
 /// Returns a folder below `parent` for the channel called `name`. It does not exist yet, and none
 /// of `channels` uses it, because they would take or overwrite each other's files.
@@ -42,7 +43,7 @@ QString folderFor(const QString &name, const QString &parent, const ChannelList 
 
 using authoring::TemplateValues;
 
-/// Returns a channel file with a new ID. `values` are escaped but not validated.
+/// Returns a channel file with a new ID. `values` are not validated.
 QByteArray fillTemplate(const ChannelTemplate &channelTemplate, const TemplateValues &values);
 
 /// The channels that run without any setup.

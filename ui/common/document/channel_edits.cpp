@@ -3,9 +3,7 @@
 
 #include "engine/authoring/built_in_channels.h"
 #include "engine/base/literals.h"
-#include "engine/model/settings/encoding_setting.h"
 #include "engine/model/settings/property_values.h"
-#include "engine/model/workspace/java_settings.h"
 #include "ui/common/document/follow_ups.h"
 #include "ui/common/document/type_memory.h"
 
@@ -32,43 +30,6 @@ auto findDestination(std::vector<PropertyTree> &destinations, MetaDataId metaDat
     });
 }
 
-MetaDataId takeNextId(PropertyTree &document)
-{
-    qint64 next = document.number("nextMetaDataId", 1);
-    if (const auto *destinations = destinationElements(document)) {
-        for (const PropertyTree &element : *destinations)
-            next = std::max(next, element.number("metaDataId", 0) + 1);
-    }
-    document.set("nextMetaDataId", QByteArray::number(next + 1));
-    return MetaDataId(next);
-}
-
-PropertyTree element(const QByteArray &name)
-{
-    PropertyTree tree;
-    tree.name = name;
-    tree.attributes = {{"version", fileVersion}};
-    return tree;
-}
-
-// Returns a transformer without steps that has the same inbound and outbound data type.
-PropertyTree emptyTransformer(const QByteArray &name, const QByteArray &dataType,
-                              const PropertyTree *properties)
-{
-    PropertyTree transformer = element(name);
-    transformer.children.push_back({"elements", {}, {}, {}});
-    transformer.set("inboundDataType", dataType);
-    transformer.set("outboundDataType", dataType);
-    for (const char *side : {"inboundProperties", "outboundProperties"}) {
-        if (!properties)
-            continue;
-        PropertyTree copy = *properties;
-        copy.name = side;
-        transformer.children.push_back(std::move(copy));
-    }
-    return transformer;
-}
-
 PropertyTree &made(PropertyTree &tree, QByteArrayView path)
 {
     if (!tree.find(path))
@@ -76,22 +37,24 @@ PropertyTree &made(PropertyTree &tree, QByteArrayView path)
     return *tree.find(path);
 }
 
-// With OIE's defaults, a new listener is open to the network and some destinations send nothing.
-QByteArray initialValue(const ConnectorTypeInfo &type, const PropertySpec &spec)
+// Returns whether the user has changed a setting of a connector of this type, here or in OIE.
+bool isCustomized(const PropertySpec &spec, const PropertyTree &properties,
+                  const PropertyTree &starting)
 {
-    if (spec.kind == PropertyKind::HostName && spec.key.startsWith("listenerConnectorProperties/"))
-        return "127.0.0.1";
-    if (spec.key == type.payloadKey && spec.kind == PropertyKind::MultiLine
-        && spec.syntax == PropertySyntax::Plain && spec.defaultValue.isEmpty())
-        return "${message.encodedData}";
-    return spec.kind == PropertyKind::Encoding ? QByteArray(encodingAsDeclared) : spec.defaultValue;
+    const bool alwaysQueues = properties.flag("destinationConnectorProperties/queueEnabled", false)
+        && !properties.flag("destinationConnectorProperties/sendFirst", false);
+    if (alwaysQueues && (spec.key.endsWith("/queueEnabled") || spec.key.endsWith("/sendFirst")))
+        return true;
+    const QByteArray value = properties.value(spec.key, spec.defaultValue).trimmed();
+    return value != spec.defaultValue && value != starting.value(spec.key, spec.defaultValue);
 }
 
-// Returns the default properties of `type`, with the customized ones of `old` that it shares.
+// Returns the starting properties of `type`, with the customized ones of `old` that it shares.
 PropertyTree convertedProperties(const PropertyTree &old, const ConnectorTypeInfo &type,
                                  const ConnectorTypeInfo *before)
 {
-    PropertyTree properties = defaultProperties(type);
+    const PropertyTree starting = authoring::startingProperties(type);
+    PropertyTree properties = starting;
     for (const char *shared : sharedParts) {
         PropertyTree *target = properties.child(shared);
         const PropertyTree *kept = old.child(shared);
@@ -107,14 +70,17 @@ PropertyTree convertedProperties(const PropertyTree &old, const ConnectorTypeInf
         }
     }
 
-    // Carry over only customized values, because defaults such as the response differ between
-    // types.
-    for (const PropertySpec &spec : before ? before->properties : std::vector<PropertySpec>()) {
+    if (!before)
+        return properties;
+
+    // Carry over only customized values, because starting values such as the response differ
+    // between types.
+    const PropertyTree oldStarting = authoring::startingProperties(*before);
+    for (const PropertySpec &spec : before->properties) {
         const auto same = std::ranges::find(type.properties, spec.key, &PropertySpec::key);
         if (same != type.properties.end() && !isOptionalSetting(type, *same)
-            && same->kind != PropertyKind::Encoding
-            && old.value(spec.key, spec.defaultValue).trimmed() == spec.defaultValue)
-            properties.set(same->key, initialValue(type, *same));
+            && same->kind != PropertyKind::Encoding && !isCustomized(spec, old, oldStarting))
+            properties.set(same->key, starting.value(same->key));
     }
     return properties;
 }
@@ -145,42 +111,6 @@ void copySharedEdits(const PropertyTree &then, const PropertyTree &now,
 
 } // namespace
 
-PropertyTree defaultProperties(const ConnectorTypeInfo &type)
-{
-    PropertyTree properties = element("properties");
-    properties.attributes.insert(properties.attributes.begin(), {"class", type.propertiesClass});
-    for (const PropertySpec &spec : type.properties) {
-        if (!isOptionalSetting(type, spec) || spec.kind == PropertyKind::Encoding)
-            setPropertyValue(spec, properties, initialValue(type, spec));
-    }
-
-    for (const OptionalElement &optional : type.optionalElements)
-        updateOptionalElements(type, properties, optional.whenKey);
-    for (const char *shared : sharedParts) {
-        if (PropertyTree *part = properties.child(shared))
-            part->attributes = {{"version", fileVersion}};
-    }
-
-    // OIE does not deploy a connector without this setting.
-    for (const char *part : {"sourceConnectorProperties", "destinationConnectorProperties"}) {
-        if (PropertyTree *shared = properties.child(part))
-            shared->children.push_back({"resourceIds",
-                                        {{"class", "linked-hash-map"}},
-                                        {},
-                                        {{"entry",
-                                          {},
-                                          {},
-                                          {{"string", {}, "Default Resource", {}},
-                                           {"string", {}, "[Default Resource]", {}}}}}});
-    }
-
-    for (const auto &[path, className] : type.elementClasses) {
-        if (PropertyTree *part = properties.find(path))
-            part->attributes = {{"class", className}};
-    }
-    return properties;
-}
-
 void setConnectorType(PropertyTree &document, MetaDataId metaDataId, const ConnectorTypeInfo &type,
                       const ConnectorTypeInfo *before, std::optional<int> port)
 {
@@ -203,12 +133,14 @@ void setConnectorType(PropertyTree &document, MetaDataId metaDataId, const Conne
             properties->set("listenerConnectorProperties/port", QByteArray::number(*port));
     }
 
-    remember(document, *connector, oldName, old);
-    remember(document, *connector, "unedited", *properties);
     *connector->child("properties") = std::move(*properties);
     connector->set("transportName", name);
-    if (!isRecalled)
+    if (!isRecalled) {
+        authoring::applySettingRules(document, *connector, authoring::startingRules(type));
         markTypeAsChosen(document, *connector);
+    }
+    remember(document, *connector, oldName, old);
+    remember(document, *connector, "unedited", *connector->child("properties"));
 }
 
 void recallOptionalElements(PropertyTree &document, MetaDataId metaDataId,
@@ -235,64 +167,19 @@ void recallOptionalElements(PropertyTree &document, MetaDataId metaDataId,
     }
 }
 
-void setDataType(PropertyTree &transformer, DataSide side, const DataTypeDescription &type)
-{
-    const bool isInbound = side == DataSide::Inbound;
-    transformer.set(isInbound ? "inboundDataType" : "outboundDataType", type.name.toUtf8());
-    PropertyTree properties = element(isInbound ? "inboundProperties" : "outboundProperties");
-    properties.attributes.insert(properties.attributes.begin(), {"class", type.propertiesClass});
-    // OIE takes an empty list of column widths for records without any column.
-    for (const PropertySpec &spec : type.properties) {
-        if (spec.kind != PropertyKind::NumberList && spec.kind != PropertyKind::TextList)
-            properties.set(spec.key, spec.defaultValue);
-    }
-    // "….hl7v2.HL7v2DataTypeProperties" has parts such as "….hl7v2.HL7v2BatchProperties".
-    const QByteArray family = QByteArray(type.propertiesClass).replace("DataTypeProperties", "");
-    for (PropertyTree &part : properties.children) {
-        if (!part.children.empty())
-            part.attributes = {{"class", family + part.name.left(1).toUpper() + part.name.mid(1)},
-                               {"version", fileVersion}};
-    }
-    if (PropertyTree *old = transformer.child(properties.name))
-        *old = std::move(properties);
-    else
-        transformer.children.push_back(std::move(properties));
-}
-
 MetaDataId addDestination(PropertyTree &document, const QString &name,
                           const ConnectorTypeInfo &type)
 {
-    const MetaDataId id = takeNextId(document);
-    PropertyTree connector = element("connector");
-    connector.set("metaDataId", QByteArray::number(id));
-    connector.set("name", name.toUtf8());
-    connector.children.push_back(defaultProperties(type));
-    inheritResources(connector, document);
-    const QByteArray dataType =
-        document.value("sourceConnector/transformer/outboundDataType", "HL7V2").trimmed();
-    const PropertyTree *properties = document.find(
-        "sourceConnector/transformer/outboundProperties");
-    connector.children.push_back(emptyTransformer("transformer", dataType, properties));
-    connector.children.push_back(emptyTransformer("responseTransformer", dataType, properties));
-    PropertyTree filter = element("filter");
-    filter.children.push_back({"elements", {}, {}, {}});
-    connector.children.push_back(std::move(filter));
-    connector.set("transportName", type.transportName.toUtf8());
-    connector.set("mode", "DESTINATION");
-    connector.set("enabled", "true");
-    connector.set("waitForPrevious", "true");
+    PropertyTree &connector = authoring::appendDestination(document, name, type);
     markTypeAsChosen(document, connector);
-    if (!document.child("destinationConnectors"))
-        document.set("destinationConnectors", {});
-    document.child("destinationConnectors")->children.push_back(std::move(connector));
-    return id;
+    return MetaDataId(connector.number("metaDataId", 0));
 }
 
 MetaDataId cloneDestination(PropertyTree &document, MetaDataId metaDataId, const QString &name)
 {
     if (metaDataId == sourceMetaDataId || !connectorElement(document, metaDataId))
         return 0;
-    const MetaDataId id = takeNextId(document);
+    const MetaDataId id = authoring::takeNextMetaDataId(document);
     auto &destinations = *destinationElements(document);
     const auto original = findDestination(destinations, metaDataId);
     PropertyTree copy = *original;

@@ -7,17 +7,16 @@
 
 #include "engine/authoring/connector_element.h"
 #include "engine/authoring/connector_types.h"
-#include "engine/authoring/data_types.h"
+#include "engine/authoring/new_channel.h"
+#include "engine/authoring/starting_values.h"
 
 #include <optional>
 
 namespace millrace::ui {
 
-/// Returns the properties element of a new connector. It has the default values, except that it
-/// listens on loopback only and sends the encoded message.
-PropertyTree defaultProperties(const ConnectorTypeInfo &type);
 /// Changes the connector's type. Customized settings that both types share are kept. The others are
-/// as they were when the connector last had this type (see TypeMemory), or get their defaults.
+/// as they were when the connector last had this type (see TypeMemory), or get their starting
+/// values.
 /// `before` is the current type, or null if that is unsupported. A listener whose settings are not
 /// recalled gets `port`, if that is set.
 void setConnectorType(PropertyTree &document, MetaDataId metaDataId, const ConnectorTypeInfo &type,
@@ -27,12 +26,6 @@ void setConnectorType(PropertyTree &document, MetaDataId metaDataId, const Conne
 /// are remembered, and those that return get their earlier content.
 void recallOptionalElements(PropertyTree &document, MetaDataId metaDataId,
                             const ConnectorTypeInfo &type, const PropertyTree &before);
-
-/// One side of a transformer.
-enum class DataSide { Inbound, Outbound };
-/// Sets a data type, with default settings, on a `<transformer>` or `<responseTransformer>`.
-/// For an edit by the user, see setTransformerDataType().
-void setDataType(PropertyTree &transformer, DataSide side, const DataTypeDescription &type);
 
 /// Appends a destination that uses the source's outbound data type and the channel's resources.
 /// Returns its ID.
@@ -53,8 +46,5 @@ void setAttachmentHandler(PropertyTree &document, const AttachmentHandlerConfig 
 
 /// Returns an unused name for the destination `id`, such as "Destination 2" for D2.
 QString freeDestinationName(const ChannelConfig &channel, const QString &base, MetaDataId id);
-
-/// The OIE version that newly created elements declare.
-inline constexpr char fileVersion[] = "4.5.2";
 
 } // namespace millrace::ui

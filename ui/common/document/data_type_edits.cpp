@@ -92,7 +92,8 @@ void changeSlot(PropertyTree &document, const TypeSlot &slot, const DataTypeDesc
     const QString before = transformer.trimmed(slot.key("DataType"));
     if (const PropertyTree *properties = transformer.child(slot.key("Properties")))
         remember(document, transformer, slot.key(" ") + before.toUtf8(), *properties);
-    setDataType(transformer, slot.isInbound() ? DataSide::Inbound : DataSide::Outbound, type);
+    authoring::setDataType(transformer, slot.isInbound() ? DataSide::Inbound : DataSide::Outbound,
+                           type);
     if (const auto earlier = recall(transformer, slot.key(" ") + type.name.toUtf8()))
         *transformer.child(slot.key("Properties")) = *earlier;
 

@@ -30,6 +30,32 @@ QByteArray appliedRuleKey(const SettingRule &rule)
     return TypeMemory::lastingPrefix + ("rule " + rule.keys.join(' '));
 }
 
+enum class Queue { Off, On };
+enum class QueueUse {
+    Possible,
+    Unwanted, // The sender waits for this destination's reply.
+    Impossible // The storage mode has no such queue.
+};
+
+constexpr char noSourceQueueKey[] = "sourceConnectorProperties/respondAfterProcessing";
+constexpr char destinationQueueKey[] = "destinationConnectorProperties/queueEnabled";
+
+FollowUp queueChange(MetaDataId id, Queue queue)
+{
+    const bool isOn = queue == Queue::On;
+    if (id == sourceMetaDataId)
+        return {.connector = id, .changes = {{noSourceQueueKey, isOn ? "false" : "true"}}};
+    return {.connector = id, .changes = {{destinationQueueKey, isOn ? "true" : "false"}}};
+}
+
+StorageSettings storageOf(const PropertyTree &document)
+{
+    const QString name = document.trimmed("properties/messageStorageMode");
+    const auto mode = std::ranges::find(allStorageModes, name, storageModeName);
+    return StorageSettings::forMode(mode == std::end(allStorageModes) ? StorageMode::Development
+                                                                      : *mode);
+}
+
 // One connector in one version of the channel. It has no type if it is missing or unsupported.
 struct ConnectorVersion
 {
@@ -67,6 +93,21 @@ struct ConnectorVersion
                 const QByteArray path = QByteArray("transformer/") + name;
                 return element->value(path) == other.element->value(path);
             });
+    }
+    bool hasQueue() const
+    {
+        return type->mode == ConnectorMode::Source ? !properties->flag(noSourceQueueKey, true)
+                                                   : properties->flag(destinationQueueKey, false);
+    }
+    QueueUse queueUse() const
+    {
+        const StorageSettings storage = storageOf(document);
+        if (type->mode == ConnectorMode::Source)
+            return storage.allowsSourceQueue() ? QueueUse::Possible : QueueUse::Impossible;
+        if (!storage.allowsDestinationQueue())
+            return QueueUse::Impossible;
+        return authoring::isAwaitedBySender(document, *element) ? QueueUse::Unwanted
+                                                                : QueueUse::Possible;
     }
     QString dataType() const { return type ? fixedDataType(type, *properties) : QString(); }
     QByteArray sample() const
@@ -128,9 +169,12 @@ public:
     {
         followDataType();
         followSample();
+        followQueue(sourceMetaDataId);
         followRules(sourceMetaDataId);
-        for (const MetaDataId id : destinationIdsOf(m_document))
+        for (const MetaDataId id : destinationIdsOf(m_document)) {
+            followQueue(id);
             followRules(id);
+        }
         followAttachmentHandler();
     }
 
@@ -195,6 +239,36 @@ private:
                      isOurs && now.hasChosen(sample.isEmpty() ? old : now));
     }
 
+    // A queue that the storage mode lacks would stop the deployment, so it is turned off without
+    // asking. It returns with a mode that has it.
+    void followQueue(MetaDataId id)
+    {
+        const ConnectorVersion old(m_before, id);
+        const ConnectorVersion now(m_document, id);
+        if (!now.type)
+            return;
+        const QueueUse use = now.queueUse();
+        const QueueUse oldUse = old.type == now.type ? old.queueUse() : QueueUse::Possible;
+        const bool hasQueue = now.hasQueue();
+        if (use == oldUse || (old.type == now.type && hasQueue != old.hasQueue()))
+            return;
+
+        const std::optional<PropertyTree> earlier = recall(*now.element, "queue");
+        const bool isUntouched = now.wasChosen();
+        if (use == QueueUse::Possible) {
+            const bool hadQueue = earlier ? earlier->text == "true"
+                                          : isUntouched && authoring::startsWithQueue(*now.type);
+            if (hadQueue && !hasQueue)
+                change(queueChange(id, Queue::On), true);
+            return;
+        }
+        if (hasQueue)
+            change(queueChange(id, Queue::Off), use == QueueUse::Impossible || isUntouched);
+        if (oldUse == QueueUse::Possible)
+            remember(m_document, *connectorElement(m_document, id), "queue",
+                     {{}, {}, hasQueue ? "true" : "false", {}});
+    }
+
     void followRules(MetaDataId id)
     {
         const ConnectorVersion old(m_before, id);
@@ -234,7 +308,8 @@ private:
 
             // A value that the user has entered is questioned only if a rule wants another.
             const bool isWithdrawn = wanted.isEmpty();
-            const QByteArrayList initial = ruleSettingValues(*type, rule, defaultProperties(*type));
+            const QByteArrayList initial = ruleSettingValues(*type, rule,
+                                                             authoring::startingProperties(*type));
             wanted = isWithdrawn ? initial : wanted;
             given = given.isEmpty() ? initial : given;
             if (current == wanted || (isWithdrawn && current != given))
@@ -260,15 +335,12 @@ private:
     // The handler keeps pixel data out of scripts, but it must not keep it from a receiver.
     bool canExtractPixelData() const
     {
-        const QString mode = m_document.trimmed("properties/messageStorageMode");
-        const bool isStored = std::ranges::any_of(allStorageModes, [&mode](StorageMode each) {
-            return storageModeName(each) == mode && StorageSettings::forMode(each).storeAttachments;
-        });
         const auto losesPixels = [this](MetaDataId id) {
             const ConnectorVersion each(m_document, id);
             return !each.type || omitsPixelData(*each.type, *each.properties, each.content());
         };
-        return isStored && m_document.flag("properties/storeAttachments", false)
+        return storageOf(m_document).storeAttachments
+            && m_document.flag("properties/storeAttachments", false)
             && std::ranges::none_of(destinationIdsOf(m_document), losesPixels);
     }
 

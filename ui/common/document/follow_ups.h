@@ -6,7 +6,8 @@
 /// The rules are in the connectors' descriptors. Reentrant.
 ///
 /// A setting is changed only if the user has chosen its connector's type since the channel was
-/// opened, and it still has the value that it was given. Any other change is only offered.
+/// opened, and it still has the value that it was given. Any other change is only offered,
+/// except that a queue follows a storage mode that cannot have it.
 
 #include "engine/base/ids.h"
 #include "engine/model/config/connector_action.h"

@@ -408,7 +408,7 @@ void setStepEnabled(PropertyTree &document, const StepList &list, const StepPath
         return;
     // OIE adds this element to steps from before version 3.7, and then rejects the duplicate.
     if (!step->child("enabled"))
-        step->attributes = {{"version", fileVersion}};
+        step->attributes = {{"version", authoring::fileVersion}};
     step->set("enabled", enabled ? "true" : "false");
 }
 

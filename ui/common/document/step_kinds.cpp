@@ -139,7 +139,7 @@ PropertyTree newStep(StepKind kind, StepPart part)
     const bool forFilter = part == StepPart::Filter;
     PropertyTree step;
     step.name = forFilter ? row->ruleClass : row->stepClass;
-    step.attributes = {{"version", fileVersion}};
+    step.attributes = {{"version", authoring::fileVersion}};
     step.set("name", {});
     step.set("sequenceNumber", "0");
     step.set("enabled", "true");

@@ -86,7 +86,7 @@ void passThroughSource(PropertyTree &document)
     }
     source.set("transformer/outboundTemplate", "");
     for (const DataSide side : {DataSide::Inbound, DataSide::Outbound})
-        setDataType(*source.child("transformer"), side, raw);
+        authoring::setDataType(*source.child("transformer"), side, raw);
 }
 
 } // namespace

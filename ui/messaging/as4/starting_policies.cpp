@@ -13,8 +13,8 @@ std::vector<as4::Policy> offeredPolicies(const std::vector<as4::Policy> &stored)
     as4::Policy onlySigned{As4Text::tr("Signed")};
     onlySigned.security.encrypts = false;
 
-    as4::Policy split = onlySigned;
-    split.name = As4Text::tr("Signed, split and join");
+    as4::Policy split = encrypted;
+    split.name = As4Text::tr("Signed and encrypted, split and join");
     split.fileSize.splits = true;
     split.receipts.reply = as4::ReplyPattern::Callback;
     split.compressesPayloads = false; // Most large files are compressed already.

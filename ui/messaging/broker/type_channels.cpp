@@ -8,7 +8,6 @@
 #include "engine/model/settings/broker_settings.h"
 #include "ui/common/channel_commands/channel_template.h"
 #include "ui/common/core/channel_list.h"
-#include "ui/common/document/data_type_edits.h"
 #include "ui/common/tabbed_page/form_dialog.h"
 #include "ui/common/theme/fonts.h"
 #include "ui/common/theme/status_chip.h"
@@ -29,19 +28,6 @@ namespace {
 bool receivesTopic(const broker::DestinationName &subscribed, const broker::DestinationName &topic)
 {
     return subscribed.kind == topic.kind && broker::matchesPattern(subscribed.name, topic.name);
-}
-
-// Gives a channel for XML the data type that suits `format`.
-Result<PropertyTree> channelForDocuments(Result<PropertyTree> forXml, publisher::Format format)
-{
-    ASSIGN_OR_RETURN(PropertyTree channel, std::move(forXml));
-    if (format == publisher::Format::Xml)
-        return channel;
-    const QString name = format == publisher::Format::Json ? u"JSON"_s : u"RAW"_s;
-    setTransformerDataType(
-        channel, {sourceMetaDataId}, TemplateSide::Inbound,
-        *std::ranges::find(authoring::dataTypes(), name, &DataTypeDescription::name));
-    return channel;
 }
 
 } // namespace
@@ -249,9 +235,7 @@ void TypeChannels::newPublisher()
            "can choose its source afterward.")
             .arg(m_type.name),
         tr("Publish %1").arg(m_type.name), this);
-    const auto make = [type = m_type] {
-        return channelForDocuments(authoring::publishingChannel(type), type.format);
-    };
+    const auto make = [type = m_type] { return authoring::publishingChannel(type); };
     Prerequisites::finishChannel(
         dialog, m_context.workspace, *channel, make, [this, values = channel](const ChannelId &id) {
             showCreated(id, values->name,
@@ -284,8 +268,7 @@ void TypeChannels::newSubscriber()
             return Error{
                 ErrorCode::Invalid,
                 tr("Another subscriber has the client ID %1. Enter a different one.").arg(id)};
-        return channelForDocuments(authoring::subscribingChannel(type, id, values->folder),
-                                   type.format);
+        return authoring::subscribingChannel(type, id, values->folder);
     };
     Prerequisites::finishChannel(
         dialog, m_context.workspace, *channel, make,

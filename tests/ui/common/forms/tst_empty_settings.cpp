@@ -164,7 +164,7 @@ class TestEmptySettings : public QObject
 
     Case newConnector(const ConnectorTypeInfo &type) const
     {
-        Case one{&type, defaultProperties(type)};
+        Case one{&type, authoring::startingProperties(type)};
         fillIn(one, {});
         return one;
     }
