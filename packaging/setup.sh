@@ -41,10 +41,6 @@ duration_of() {
 
 # configure PRESET
 configure() {
-    # Up to version 1.2, the presets had another compiler, which CMake cannot change in a tree.
-    if grep -qs '^MILLRACE_UI_OPTIMIZATION:' "build/$1/CMakeCache.txt"; then
-        rm -rf "build/$1"/{CMakeCache.txt,CMakeFiles,build.ninja}
-    fi
     [ ! -f "build/$1/build.ninja" ] || return 0
 
     say "Configuring build/$1"

@@ -138,13 +138,6 @@ Result<void> collectArguments(const CLI::App &app, CommandLine &line)
         const QString argument = QString::fromStdString(leftover);
         if (argument.startsWith(u"--")) {
             const QString name = argument.section(u'=', 0, 0);
-            if (line.command == u"reprocess"
-                && (name == u"--only-changed" || name == u"--ignore")) {
-                return usageError(
-                    u"--only-changed and its --ignore have been removed, because a preview cannot "
-                    "always tell what a receiver would get. Select the affected messages, for "
-                    "example with --query revision:7, and pass --resend"_s);
-            }
             return usageError(u"unknown option %1%2%3"_s.arg(
                 name, isCommand ? u" of %1"_s.arg(line.command) : QString(),
                 suggestionFor(name, names)));

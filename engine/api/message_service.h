@@ -100,8 +100,7 @@ public:
     virtual QFuture<Result<JobOutcome>> reprocessChannels(
         const std::vector<ReprocessRequest> &requests) = 0;
     /// Like reprocess(), for the rest of a stored job. Fails with NotFound, with Busy if the job is
-    /// running, and with Invalid if it has finished, if it has another way than `way`, or if it
-    /// needs one and `way` is unset.
+    /// running, and with Invalid if it has finished, or if `way` is set and the job has another.
     virtual QFuture<Result<JobOutcome>> resumeReprocessing(qint64 jobId,
                                                            std::optional<ReprocessWay> way) = 0;
     /// Makes a running job end after its current message, whoever has started it. Does not wait for

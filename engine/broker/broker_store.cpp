@@ -60,33 +60,12 @@ QString settingsText(const DestinationSettings &settings)
     return pairs.join(u' ');
 }
 
-// Version 1.0 set limits by itself. They also stayed when a user saved another setting.
-DestinationSettings withoutFormerDefaults(DestinationSettings settings, Origin origin)
-{
-    constexpr qint64 formerBytes = 10 << 20;
-    if (origin == Origin::System) {
-        if (settings.maxNumMsgs == 1000)
-            settings.maxNumMsgs = unlimited;
-        if (settings.maxTotalMsgBytes == formerBytes)
-            settings.maxTotalMsgBytes = unlimited;
-    } else if (settings.maxNumMsgs == 100'000 && settings.maxTotalMsgBytes == formerBytes
-               && settings.maxBytesPerMsg == formerBytes
-               && settings.limitBehavior == LimitBehavior::RejectNewest) {
-        settings.maxNumMsgs = settings.maxTotalMsgBytes = settings.maxBytesPerMsg = unlimited;
-    }
-    return settings;
-}
-
-Result<DestinationSettings> settingsFromText(const QString &text, Origin origin)
+Result<DestinationSettings> settingsFromText(const QString &text)
 {
     SettingValues values;
     for (const QString &pair : text.split(u' ', Qt::SkipEmptyParts))
         values.insert(pair.section(u'=', 0, 0), pair.section(u'=', 1));
-    const Result<DestinationSettings> settings = withValues(DestinationSettings(), values);
-    // Only version 1.0 wrote settings that have their default value.
-    if (settings && settingsText(*settings) != text)
-        return withoutFormerDefaults(*settings, origin);
-    return settings;
+    return withValues(DestinationSettings(), values);
 }
 
 Result<void> raiseCounter(StatementCache &sql, qint64 counter, qint64 value)
@@ -286,7 +265,7 @@ Result<BrokerStore::Definitions> BrokerStore::loadDefinitions()
     scan(u"SELECT id, kind, name, origin, settings FROM broker_destination"_s,
          [&](const QSqlQuery &row) -> Result<void> {
              const auto origin = Origin(row.value(3).toInt());
-             const auto settings = settingsFromText(row.value(4).toString(), origin);
+             const auto settings = settingsFromText(row.value(4).toString());
              if (!settings)
                  return Error{ErrorCode::Corrupt,
                               u"%1: %2"_s.arg(nameIn(row).address(), settings.error().message)};

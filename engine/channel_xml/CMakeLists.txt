@@ -12,6 +12,7 @@ millrace_add_module(millrace_channel_xml
         document_parts.cpp
         file_references.cpp
         message_xml.cpp
+        migration/earlier_settings.cpp
         migration/format_change.cpp
         migration/migration.cpp
         migration/property_list.cpp

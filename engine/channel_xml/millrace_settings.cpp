@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/channel_xml/elements.h"
+#include "engine/channel_xml/migration/earlier_settings.h"
 
 namespace millrace {
 
@@ -49,7 +50,7 @@ std::optional<MillraceSettings> readMillraceSettings(const PropertyTree &pluginP
             return values[QLatin1String(prunerPrefix) + QLatin1String(name)];
         };
         MillraceSettings settings;
-        settings.workspace = settingsFrom(values);
+        settings.workspace = settingsFrom(upgradedSettings(values));
         settings.pruner.enabled = pruner("enabled") == QLatin1String("true");
         if (const QString schedule = pruner("schedule"); !schedule.isEmpty())
             settings.pruner.schedule = schedule;

@@ -85,13 +85,10 @@ ChannelServices ChannelCompiler::servicesFor(const ChannelConfig &config,
     const ChannelRepository::ConfigPtr trusted = m_repository.trusted(config.id);
     services.scriptLimits.access.limitScriptFiles(trusted ? scriptFilesOfChannel(*trusted)
                                                           : QStringList());
-    services.warningPolicy = WarningPolicy([&workspace = m_workspace, id = config.id,
-                                            saved = savedLevels(config.document),
-                                            asErrors = m_workspace.settings().warningsAsErrors] {
-        DiagnosticLevels levels = effectiveLevels(workspace.settings(), id, saved);
-        levels.warningsAsErrors = asErrors; // This one waits for the next deployment.
-        return levels;
-    });
+    services.warningPolicy = WarningPolicy(
+        [&workspace = m_workspace, id = config.id, saved = savedLevels(config.document)] {
+            return effectiveLevels(workspace.settings(), id, saved);
+        });
     services.mappedTitles = authoring::mapping::mappedTitles(config.document);
     services.globalScripts = m_globalScripts.texts();
     services.codeTemplates = codeTemplatesOf(config.id, libraries);

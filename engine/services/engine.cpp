@@ -823,11 +823,11 @@ Result<QStringList> setAsideDamagedItems(EngineOptions options)
 
 Result<BackupReport> Engine::restore(const QString &backup, const EngineOptions &options)
 {
-    const auto findKey = [&](const QString &id) -> Result<void> {
+    const auto findKey = [&](const QString &id) -> Result<SecretKey> {
         const auto key = KeyLocation{backup, options.keyFile, options.keyring.get()}.find(id);
         if (!key)
             return Error{key.error().code, u"Nothing was restored. "_s + key.error().message};
-        return {};
+        return key;
     };
     return restoreBackup(
         backup, options.dataDir, options.database, [] { return Result<void>(); }, findKey);

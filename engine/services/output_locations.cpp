@@ -7,7 +7,6 @@
 #include "engine/workspace/workspace_repository.h"
 
 #include <QDir>
-#include <QFile>
 
 namespace millrace {
 
@@ -45,20 +44,12 @@ OutputLocations::OutputLocations(const QString &dataDir, ConfigurationStore &sto
 
 Result<void> OutputLocations::record()
 {
-    QStringList locations{m_present};
-    QFile oldList(m_present + u".locations"_s); // Version 1.5 kept them there.
-    if (oldList.open(QIODevice::ReadOnly))
-        locations += QString::fromUtf8(oldList.readAll()).split(u'\n', Qt::SkipEmptyParts);
-
-    ASSIGN_OR_RETURN(const QStringList known, m_store.settingNames(outputLocationsCategory));
-    for (const QString &location : std::as_const(locations)) {
-        if (!known.contains(location))
-            RETURN_IF_ERROR(m_store.saveSetting(outputLocationsCategory, location, u"true"_s));
+    ASSIGN_OR_RETURN(QStringList known, m_store.settingNames(outputLocationsCategory));
+    if (!known.contains(m_present)) {
+        RETURN_IF_ERROR(m_store.saveSetting(outputLocationsCategory, m_present, u"true"_s));
+        known << m_present;
     }
-    oldList.remove();
-
-    m_recorded = known + locations;
-    m_recorded.removeDuplicates();
+    m_recorded = known;
     return {};
 }
 

@@ -48,6 +48,7 @@ millrace_add_module(millrace_store
         outcomes/problem_queries.cpp
         outcomes/warning_resolution.cpp
         queue_queries.cpp
+        schema/configuration_upgrade.cpp
         schema/run_record_upgrade.cpp
         schema/schema.cpp
         schema/upgrade.cpp

@@ -78,7 +78,8 @@ Result<SecretKey> prepareSchemaAndKey(SqlConnection &connection, const SqlStoreO
     if (!key)
         return key;
 
-    const Result<void> upgraded = upgradeDatabase(connection, version, ContentCodec(*key));
+    const Result<void> upgraded = upgradeDatabase(
+        {connection, ContentCodec(*key), workspaceFolderOf(options)});
     return upgraded ? key : Result<SecretKey>(upgraded.error());
 }
 

@@ -5,7 +5,6 @@
 #include "engine/base/log.h"
 #include "engine/channel_xml/channel_reader.h"
 #include "engine/channel_xml/channel_writer.h"
-#include "engine/channel_xml/file_references.h"
 #include "engine/channel_xml/revision.h"
 #include "engine/channel_xml/workspace_xml.h"
 #include "engine/channel_xml/xml_tree.h"
@@ -35,24 +34,6 @@ std::optional<ChannelConfig> copyOfChannel(const ChannelRepository::ConfigPtr &c
     return channel ? std::optional(*channel) : std::nullopt;
 }
 
-// Earlier versions imported a channel without the scripts that it referred to. It must not run, but
-// its messages must stay accessible, and a linked folder must not take it for deleted.
-Result<ImportFile> readStoredChannel(const StoredChannel &row)
-{
-    Result<ImportFile> file = readChannels(row.xml);
-    if (file)
-        return file;
-    Result<PropertyTree> document = readXml(row.xml);
-    if (!document || refuseFileReferences(*document))
-        return file;
-    Log::error("engine",
-               u"The channel was imported without its scripts, and is disabled. Import it again"_s,
-               {{"channel", row.name}});
-    removeFileReferences(*document);
-    document->set("exportData/metadata/enabled", "false");
-    return readChannels(writeProperties(*document));
-}
-
 } // namespace
 
 Error noSuchChannel(const ChannelId &id)
@@ -65,7 +46,7 @@ Result<void> ChannelRepository::load()
     ASSIGN_OR_RETURN(const auto stored, m_store.channels());
     ASSIGN_OR_RETURN(const auto modified, separateSettings(m_store, modifiedCategory));
     for (const StoredChannel &row : stored) {
-        auto file = readStoredChannel(row);
+        auto file = readChannels(row.xml);
         if (!file || file->channels.size() != 1) {
             const QString reason = file ? u"It holds %1 channels"_s.arg(file->channels.size())
                                         : file.error().message;
@@ -78,12 +59,6 @@ Result<void> ChannelRepository::load()
         const auto date = modified.find(row.id);
         config.lastModified = date != modified.end() && date->second ? date->second->toLongLong()
                                                                      : 0;
-        Result<QStringList> warnings = migrate(config, row);
-        if (!warnings)
-            warnings = QStringList(u"Code templates and tags stay with the channel: "_s
-                                   + warnings.error().message);
-        for (const QString &warning : *warnings)
-            Log::warning("engine", warning, {{"channel", row.name}});
         const std::lock_guard lock(m_mutex);
         m_channels[row.id] = std::make_shared<const ChannelConfig>(std::move(config));
     }
@@ -103,17 +78,6 @@ Result<void> ChannelRepository::loadReviewMarks()
         m_unreviewed[id] = replaced;
     }
     return {};
-}
-
-// Earlier versions stored code templates and tags with each channel.
-Result<QStringList> ChannelRepository::migrate(ChannelConfig &config, const StoredChannel &row)
-{
-    const PropertyTree original = config.document;
-    auto warnings = unbundle(config);
-    if (!warnings || config.document == original)
-        return warnings;
-    RETURN_IF_ERROR(m_store.saveChannel({row.id, row.name, row.revision, writeChannel(config)}));
-    return warnings;
 }
 
 // Moves libraries and tags to the workspace. `config` changes only after they are stored there.

@@ -82,7 +82,6 @@ private:
     RevisionLog::Version versionOf(const ChannelConfig &config) const;
     Result<void> store(ChannelConfig config, const StoredSettings &history = {});
     Result<QStringList> unbundle(ChannelConfig &config);
-    Result<QStringList> migrate(ChannelConfig &config, const StoredChannel &row);
 
     ConfigurationStore &m_store;
     WorkspaceRepository &m_workspace;

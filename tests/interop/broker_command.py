@@ -125,6 +125,7 @@ def default_limits_of_version_1_0_are_lifted(box):
                 "UPDATE broker_destination SET settings = ? WHERE name = ?",
                 (text.format(*values), name),
             )
+        database.execute("UPDATE schema_version SET version = 17")
     expect(
         limits(),
         {

@@ -39,14 +39,12 @@ def levels_of(row):
     if row["allowedLevels"] == ["fail"]:
         return "This is an error."
     if row["allowedLevels"] == ["warn"]:
-        text = "This warning cannot be turned off."
-    else:
-        names = (
-            level.title() + (" (default)" if level == row["defaultLevel"] else "")
-            for level in row["allowedLevels"]
-        )
-        text = f"Levels: {', '.join(names)}."
-    return text + (" Fails with `warningsAsErrors`." if row["failsWithWarningsAsErrors"] else "")
+        return "This warning cannot be turned off."
+    names = (
+        level.title() + (" (default)" if level == row["defaultLevel"] else "")
+        for level in row["allowedLevels"]
+    )
+    return f"Levels: {', '.join(names)}."
 
 
 def page_for(rows):

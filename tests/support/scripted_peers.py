@@ -79,7 +79,10 @@ def with_hl7(file):
 
 
 def make_strict(box):
-    box.output("settings", "--set", "warningsAsErrors=true")
+    """Gives the level Fail to each warning of a message that can have it."""
+    rows = [row for row in box.json("warnings", "--all") if row["category"] == "message"]
+    levels = [row["code"] + "=fail" for row in rows if "fail" in row["allowedLevels"]]
+    box.run("settings", "--set", "warningLevels=" + ";".join(levels), "--yes")
     box.serve()
 
 

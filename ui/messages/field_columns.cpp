@@ -17,13 +17,6 @@ FieldColumns::FieldColumns(MessageService &service, MessageListModel &model, QSt
 {
     const QSettings settings;
     m_chosen = settings.value(m_settingsKey).toStringList();
-    // In version 1.3, a column showed the first stage that had a value.
-    if (!settings.value(m_settingsKey + u"HaveStages"_s).toBool()) {
-        for (QString &field : m_chosen) {
-            if (field != patientField)
-                field = StagedField{field, fieldContentTypes()}.toString();
-        }
-    }
     m_hidesPatient = settings.value(m_settingsKey + u"HidePatient"_s).toBool();
 
     m_pause.setSingleShot(true);
@@ -100,7 +93,6 @@ void FieldColumns::save()
 {
     QSettings settings;
     settings.setValue(m_settingsKey, m_chosen);
-    settings.setValue(m_settingsKey + u"HaveStages"_s, true);
     settings.setValue(m_settingsKey + u"HidePatient"_s, m_hidesPatient);
     apply();
 }

@@ -68,7 +68,8 @@ MessageActions::MessageActions(DeploymentService &deploymentService, MessageServ
     addAction(Command::Jobs, tr("Earlier jobs"), u"reprocess"_s,
               QKeySequence(Qt::CTRL | Qt::ALT | Qt::Key_J),
               tr("List the reprocessing jobs, and resume an unfinished one"));
-    connect(m_panel, &JobPanel::resumeRequested, this, &MessageActions::resumeOrAsk);
+    connect(m_panel, &JobPanel::resumeRequested, this,
+            [this](const ReprocessJob &job) { resumeJob(job.id); });
     connect(m_panel, &JobPanel::takeOutRequested, this, &MessageActions::takeOut);
     connect(m_panel, &JobPanel::resolveRequested, this, &MessageActions::resolve);
     connect(m_panel, &JobPanel::deleteRequested, this, &MessageActions::deleteMessages);
@@ -441,37 +442,9 @@ void MessageActions::reprocess(const std::vector<ReprocessRequest> &requests)
     });
 }
 
-void MessageActions::resume(qint64 jobId, std::optional<ReprocessWay> way)
-{
-    runReprocessing(m_messageService.resumeReprocessing(jobId, way), {});
-}
-
 void MessageActions::resumeJob(qint64 jobId)
 {
-    whenReady(this, m_messageService.reprocessJobs({}, 0),
-              [this, jobId](const Result<std::vector<ReprocessJob>> &jobs) {
-                  const auto job = jobs ? findItemBy(*jobs, &ReprocessJob::id, jobId)
-                                        : std::nullopt;
-                  if (job)
-                      resumeOrAsk(*job);
-                  else
-                      resume(jobId); // The engine says why it cannot.
-              });
-}
-
-void MessageActions::resumeOrAsk(const ReprocessJob &job)
-{
-    if (!job.needsWay())
-        return resume(job.id);
-
-    std::vector<MessageBar::Link> links;
-    for (const ReprocessWay way : {ReprocessWay::StoredContent, ReprocessWay::ProcessAgain})
-        links.push_back({reprocessWayLabel(way), [this, id = job.id, way] { resume(id, way); }});
-    m_bar->ask(
-        tr("This job was started by an earlier version of Millrace. How should it continue?"),
-        tr("The stored content may predate an edit. Processing again repeats the effects "
-           "of all scripts."),
-        std::move(links));
+    runReprocessing(m_messageService.resumeReprocessing(jobId, {}), {});
 }
 
 void MessageActions::runReprocessing(const QFuture<Result<JobOutcome>> &job,
@@ -500,7 +473,7 @@ void MessageActions::showCanceledJob(const std::vector<ChannelId> &channels)
                                                                       &ReprocessJob::updated);
                   if (job.state == ReprocessJob::State::Canceled) {
                       m_bar->announce(MessageBar::Kind::Info, EarlierJobs::progressText(job), {},
-                                      {{tr("Resume"), [this, job] { resumeOrAsk(job); }}});
+                                      {{tr("Resume"), [this, id = job.id] { resumeJob(id); }}});
                   }
               });
 }
@@ -545,14 +518,14 @@ void MessageActions::showReprocessed(const JobOutcome &outcome)
     if (!outcome.abortReason.isEmpty()) {
         m_bar->show(MessageBar::Kind::Error, tr("The job is paused."),
                     outcome.abortReason + u". "_s + text,
-                    {{tr("Resume"), [this, id] { resume(id); }}});
+                    {{tr("Resume"), [this, id] { resumeJob(id); }}});
         return;
     }
     if (outcome.remaining > 0) {
         const bool isGood = outcome.endedInError + outcome.filtered + outcome.failed == 0;
         const QString rest =
             tr("The job is paused, with %1 to go.").arg(counted(outcome.remaining));
-        const MessageBar::Link link{tr("Resume"), [this, id] { resume(id); }};
+        const MessageBar::Link link{tr("Resume"), [this, id] { resumeJob(id); }};
         // The link must still be there when the user has looked at the first results.
         if (isGood)
             m_bar->announce(MessageBar::Kind::Info, text, rest, {link});

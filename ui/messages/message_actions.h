@@ -109,8 +109,6 @@ private:
     template<typename T>
     void runAll(const QString &running, const QList<QFuture<Result<T>>> &jobs,
                 std::function<void(const std::vector<Result<T>> &)> ended);
-    void resume(qint64 jobId, std::optional<ReprocessWay> way = {});
-    void resumeOrAsk(const ReprocessJob &job);
     /// Shows a job that reprocesses in `channels`, or in any channels if that is empty.
     void runReprocessing(const QFuture<Result<JobOutcome>> &job,
                          const std::vector<ChannelId> &channels,

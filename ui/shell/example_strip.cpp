@@ -4,7 +4,6 @@
 #include "engine/authoring/adt_example.h"
 #include "engine/authoring/as4_example.h"
 #include "engine/authoring/broker_example.h"
-#include "engine/authoring/connector_forms.h"
 #include "ui/common/channel_commands/channel_maker.h"
 #include "ui/common/theme/fonts.h"
 #include "ui/common/theme/icons.h"
@@ -188,12 +187,7 @@ bool ExampleStrip::isReady(const ChannelId &id) const
         return false;
     if (id == authoring::as4_example::senderId)
         return deployed(authoring::as4_example::receiverId);
-    if (id != exampleChannelId())
-        return true;
-
-    // The lab of version 1.3 has no listener, and nothing queues for it.
-    const ChannelSnapshot *lab = deployed(exampleLabId());
-    return lab && authoring::testProtocolFor(lab->connectors.front().transportName);
+    return id != exampleChannelId() || deployed(exampleLabId());
 }
 
 void ExampleStrip::refresh()

@@ -62,9 +62,8 @@ QJsonObject storedJobJson(const ReprocessJob &job, const QHash<ChannelId, QStrin
     constexpr const char *resultNames[] = {"accepted", "waiting",          "filtered",
                                            "not-sent", "refused",          "may-have-arrived",
                                            "failed",   "no-longer-stored", "left-out"};
-    QString kind = job.wasOnlyChanged ? u"resend-changed"_s : u"resend"_s;
-    if (job.recipients == ReprocessRequest::Recipients::Undelivered)
-        kind = u"repair"_s;
+    const bool repairs = job.recipients == ReprocessRequest::Recipients::Undelivered;
+    const QString kind = repairs ? u"repair"_s : u"resend"_s;
     QJsonObject results;
     QStringList summary;
     for (const auto &[result, count] : job.results) {
@@ -351,7 +350,7 @@ ExitCode askForWay(const std::vector<ReprocessPlan> &plans,
         {ReprocessWay::ProcessAgain,
          u"If you have changed the channel, or later steps wait for this delivery, process again:"_s}};
 
-    const bool hasChoice = plans.empty() || canSendStoredContent(plans);
+    const bool hasChoice = canSendStoredContent(plans);
     QString text = hasChoice
         ? u"nothing was sent, because you have to choose how; --dry-run shows a preview"_s
         : u"nothing was sent, because you have to confirm the following; --dry-run shows a preview"_s;
@@ -397,10 +396,6 @@ Result<ExitCode> resumeJob(const CommandLine &line, EngineAccess &engine)
                      engine.open(Need::RunningEngine, rpc::Subscription::Status));
 
     const std::optional<ReprocessWay> way = chosenWay(line);
-    ASSIGN_OR_RETURN(const auto unfinished, awaitResult(services.messages.reprocessJobs({}, 0)));
-    if (const auto job = findItemBy(unfinished, &ReprocessJob::id, *id);
-        job && job->needsWay() && !way)
-        return askForWay({}, {});
     return finishReprocessing(line, [&] { return services.messages.resumeReprocessing(*id, way); });
 }
 

@@ -36,7 +36,6 @@ QJsonObject warningTypeJson(const DiagnosticType &type)
             {u"category"_s, warningCategoryName(type.category)},
             {u"defaultLevel"_s, diagnosticLevelName(type.level)},
             {u"allowedLevels"_s, allowed},
-            {u"failsWithWarningsAsErrors"_s, type.failsWithWarningsAsErrors},
             {u"meaning"_s, QString::fromUtf8(type.meaning)},
             {u"remedy"_s, QString::fromUtf8(type.remedy)}};
 }

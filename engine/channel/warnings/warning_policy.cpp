@@ -51,11 +51,8 @@ Result<void> WarningPolicy::check(const Diagnostics &warnings, ContentCheck chec
 
     const Diagnostic &first = causes.first();
     QString leadIn = u"Not sent"_s;
-    if (first.type().level != DiagnosticLevel::Fail) {
-        leadIn += current.chosen.contains(first.code)
-            ? u", because the level of %1 is Fail"_s.arg(QString::fromUtf8(first.code))
-            : u", because warnings are errors (warningsAsErrors)"_s;
-    }
+    if (first.type().level != DiagnosticLevel::Fail)
+        leadIn += u", because the level of %1 is Fail"_s.arg(QString::fromUtf8(first.code));
     return Error{ErrorCode::Invalid, leadIn + u": "_s + failureText(causes)};
 }
 

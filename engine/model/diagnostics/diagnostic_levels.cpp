@@ -9,9 +9,7 @@ DiagnosticLevel DiagnosticLevels::levelOf(const Diagnostic &diagnostic) const
 {
     const DiagnosticType &type = diagnostic.type();
     const auto choice = chosen.find(diagnostic.code);
-    if (choice != chosen.end() && type.allows(choice->second))
-        return choice->second;
-    return warningsAsErrors && type.failsWithWarningsAsErrors ? DiagnosticLevel::Fail : type.level;
+    return choice != chosen.end() && type.allows(choice->second) ? choice->second : type.level;
 }
 
 } // namespace millrace

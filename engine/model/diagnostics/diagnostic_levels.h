@@ -14,7 +14,6 @@ enum class DiagnosticLevel { Off, Warn, Fail };
 struct DiagnosticLevels
 {
     std::map<QByteArray, DiagnosticLevel> chosen = {}; ///< By code.
-    bool warningsAsErrors = false; ///< Applies to the codes that are not in `chosen`.
 
     /// Returns the level of `diagnostic`. A choice that its code does not allow has no effect.
     DiagnosticLevel levelOf(const Diagnostic &diagnostic) const;

@@ -70,7 +70,6 @@ struct DiagnosticType
     DiagnosticLevel level = DiagnosticLevel::Warn; ///< The default.
     LevelChoice choice = LevelChoice::OffOrWarn; ///< See allows().
     WarningReach reach = WarningReach::Message;
-    bool failsWithWarningsAsErrors = false; ///< Only codes that version 1.3 stored have this.
     WarningLifetime lifetime = WarningLifetime::Attempt;
     /// Introduces the confidential arguments at the end of the text, such as "File".
     const char *confidentialLabel = "";

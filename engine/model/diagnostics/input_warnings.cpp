@@ -11,7 +11,6 @@ std::vector<DiagnosticType> inputWarnings()
         {.code = "empty-message",
          .category = DiagnosticCategory::Message,
          .choice = LevelChoice::Any,
-         .failsWithWarningsAsErrors = true,
          .meaning = "The message is empty, as after a form POST or a SOAP call without `arg0`. "
                     "HTTP requests that have no body by nature, such as GET, are exempt.",
          .texts = {{"", "The message is empty."},
@@ -114,7 +113,6 @@ std::vector<DiagnosticType> inputWarnings()
         {.code = "changed-header",
          .category = DiagnosticCategory::Message,
          .choice = LevelChoice::Any,
-         .failsWithWarningsAsErrors = true,
          .meaning = "The header of a CSV file differs from [the expected "
                     "one](mapping.md#one-message-for-each-row): a title is missing or renamed, or "
                     "has moved. If that moves a column that is used, the code is `moved-column`.",
@@ -153,7 +151,6 @@ std::vector<DiagnosticType> inputWarnings()
         {.code = "unchanged-value",
          .category = DiagnosticCategory::Message,
          .choice = LevelChoice::Any,
-         .failsWithWarningsAsErrors = true,
          .confidentialLabel = "Code",
          .meaning = "A row of a [mapping table](mapping.md) leaves a value as it is: a code is "
                     "not listed, a text is no Boolean, an expression has no result, or a date "
@@ -171,21 +168,18 @@ std::vector<DiagnosticType> inputWarnings()
         {.code = "extra-values",
          .category = DiagnosticCategory::Message,
          .choice = LevelChoice::Any,
-         .failsWithWarningsAsErrors = true,
          .meaning = "A row of a [mapping table](mapping.md) has found several values where it "
                     "expects one, such as two names or phone numbers. It takes the first, or all.",
          .texts = {{"", "%1"}, {"row", "%1: %2"}}},
         {.code = "flattened-value",
          .category = DiagnosticCategory::Message,
          .choice = LevelChoice::Any,
-         .failsWithWarningsAsErrors = true,
          .meaning = "A row of a [mapping table](mapping.md) has dropped or joined components, or "
                     "written an escape sequence as text.",
          .texts = {{"", "%1"}, {"row", "%1: %2"}}},
         {.code = "missing-value",
          .category = DiagnosticCategory::Message,
          .choice = LevelChoice::Any,
-         .failsWithWarningsAsErrors = true,
          .meaning = "A row of a [mapping table](mapping.md) has found no value or no place for "
                     "one.",
          .texts = {{"", "%1"}, {"row", "%1: %2"}}},
@@ -201,7 +195,6 @@ std::vector<DiagnosticType> inputWarnings()
         {.code = "split-segments",
          .category = DiagnosticCategory::Message,
          .choice = LevelChoice::Any,
-         .failsWithWarningsAsErrors = true,
          .meaning = "A transformer [splits the repetitions of a segment](mapping.md#limits).",
          .texts = {{"",
                     "An Iterator added %1 segments at the end of the message, apart from the "

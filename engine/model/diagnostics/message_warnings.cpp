@@ -53,7 +53,6 @@ std::vector<DiagnosticType> runningScriptRows()
         {.code = "channel-operation-failed",
          .category = DiagnosticCategory::Message,
          .choice = LevelChoice::Any,
-         .failsWithWarningsAsErrors = true,
          .meaning = "An operation of `ChannelUtil` was skipped or has failed. If it fails "
                     "after its call has returned, the source gets the warning later, and it "
                     "reaches no alert.",
@@ -63,7 +62,6 @@ std::vector<DiagnosticType> runningScriptRows()
         {.code = "file-operation-failed",
          .category = DiagnosticCategory::Message,
          .choice = LevelChoice::Any,
-         .failsWithWarningsAsErrors = true,
          .meaning = "`mkdir()`, `delete()` or `renameTo()` of `File` has failed, which it says "
                     "only by its result.",
          .texts = {{"", "File.%1() failed: %2"}, {"jvm", "File.%1() failed."}}},
@@ -102,7 +100,6 @@ std::vector<DiagnosticType> runningScriptRows()
         {.code = "object-became-text",
          .category = DiagnosticCategory::Message,
          .choice = LevelChoice::Any,
-         .failsWithWarningsAsErrors = true,
          .meaning = "A script reads an object or XML that was [stored as "
                     "text](scripting.md#objects-in-maps).",
          .remedy = "Put text into the map, and parse it where it is needed.",
@@ -134,7 +131,6 @@ std::vector<DiagnosticType> runningScriptRows()
         {.code = "unavailable-in-script",
          .category = DiagnosticCategory::Message,
          .choice = LevelChoice::Any,
-         .failsWithWarningsAsErrors = true,
          .meaning = "A script has asked for something that OIE may have, but that is not "
                     "available here. This is reported even if the error is caught, because the "
                     "script may then take another path than on OIE.",
@@ -146,7 +142,6 @@ std::vector<DiagnosticType> runningScriptRows()
         {.code = "sql-division",
          .category = DiagnosticCategory::Message,
          .choice = LevelChoice::Any,
-         .failsWithWarningsAsErrors = true,
          .meaning = "A computed whole number in a script's array of parameters is [an operand "
                     "of `/` in SQL](connectors/database.md#results-in-scripts).",
          .remedy = "Pass a `java.lang.Integer` or `java.lang.Double`.",
@@ -164,7 +159,6 @@ std::vector<DiagnosticType> runningScriptRows()
         {.code = "metadata-value",
          .category = DiagnosticCategory::Message,
          .choice = LevelChoice::Any,
-         .failsWithWarningsAsErrors = true,
          .meaning = "A value that is not blank does not fit its custom metadata column.",
          .texts = {{"type",
                     "The value for the metadata column %1 does not match its type, and is not "
@@ -181,14 +175,12 @@ std::vector<DiagnosticType> sendingWarningRows()
         {.code = "unset-credential",
          .category = DiagnosticCategory::Message,
          .choice = LevelChoice::Any,
-         .failsWithWarningsAsErrors = true,
          .meaning = "A variable in a password, token or other credential is not set. A queue "
                     "keeps the message until it is.",
          .texts = {{"", "A variable in a credential is not set (setting \"%1\")."}}},
         {.code = "attachment-token",
          .category = DiagnosticCategory::Message,
          .choice = LevelChoice::Any,
-         .failsWithWarningsAsErrors = true,
          .meaning = "An [attachment token](../security.md#attachment-tokens) stays text.",
          .texts = {{"missing",
                     "An attachment token was left as text, because the message has no such "
@@ -211,7 +203,6 @@ std::vector<DiagnosticType> sendingWarningRows()
         {.code = "replaced-file",
          .category = DiagnosticCategory::Message,
          .choice = LevelChoice::Any,
-         .failsWithWarningsAsErrors = true,
          .lifetime = WarningLifetime::Message,
          .confidentialLabel = "File",
          .meaning = "A file is [replaced by accident](connectors/file.md#file-names). If the "
@@ -365,7 +356,6 @@ std::vector<DiagnosticType> deliveryWarningRows()
         {.code = "unclassified",
          .category = DiagnosticCategory::Message,
          .choice = LevelChoice::None,
-         .failsWithWarningsAsErrors = true,
          .meaning = "Version 1.3 or earlier has stored this warning, without a code.",
          .texts = {{"", "%1"}}},
     };

@@ -36,7 +36,6 @@ std::vector<DiagnosticType> textWarnings()
         {.code = "charset-mismatch",
          .category = DiagnosticCategory::Message,
          .choice = LevelChoice::Any,
-         .failsWithWarningsAsErrors = true,
          .meaning = "MSH-18 names a character set in which the message has other bytes than in "
                     "the connector's fixed encoding. The JMS, Web Service and Database connectors "
                     "do not check this.",

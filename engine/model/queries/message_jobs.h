@@ -375,19 +375,9 @@ struct ReprocessJob
     /// Of the messages that have had their turn. Only Waiting can still change. No entry is zero.
     std::map<ReprocessResult, qint64> results = {};
     std::map<ChannelId, PlannedMessages> messages = {}; ///< Those that it has made or repaired.
-    std::optional<ReprocessWay> way = {}; ///< Unset if it only resends, or is older than 1.4.
-    /// Whether it was started with `--only-changed`, which was removed after version 1.5.
-    bool wasOnlyChanged = false;
+    std::optional<ReprocessWay> way = {}; ///< Unset if it only resends.
 
-    /// Returns whether the user must choose a way to resume the job.
-    bool needsWay() const
-    {
-        return recipients == ReprocessRequest::Recipients::Undelivered && !way;
-    }
-    bool canResume() const
-    {
-        return state != State::Running && state != State::Finished && !wasOnlyChanged;
-    }
+    bool canResume() const { return state != State::Running && state != State::Finished; }
     /// Returns how many messages have had their turn.
     qint64 handled() const
     {

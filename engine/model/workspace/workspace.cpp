@@ -116,7 +116,7 @@ Result<void> checkSmtpSettings(const WorkspaceSettings &settings)
 
 DiagnosticLevels WorkspaceSettings::levelsFor(const ChannelId &channel) const
 {
-    DiagnosticLevels levels{.warningsAsErrors = warningsAsErrors};
+    DiagnosticLevels levels;
     for (const ChosenLevel &each : chosenLevels(warningLevels)) {
         if (each.channelId == channel)
             levels.chosen.insert_or_assign(each.code, each.level);
@@ -143,8 +143,6 @@ const std::vector<WorkspaceSetting> &workspaceSettingList()
         {u"messageSeconds"_s, u"message.seconds"_s, &WorkspaceSettings::messageSeconds},
         {u"messageMegabytes"_s, u"message.megabytes"_s, &WorkspaceSettings::messageMegabytes},
         {u"inFlightMegabytes"_s, u"inflight.megabytes"_s, &WorkspaceSettings::inFlightMegabytes},
-        {u"warningsAsErrors"_s, u"message.warningsAsErrors"_s,
-         &WorkspaceSettings::warningsAsErrors},
         {u"warningLevels"_s, u"warning.levels"_s, &WorkspaceSettings::warningLevels},
         {u"newChannelColumns"_s, u"server.defaultmetadatacolumns"_s,
          &WorkspaceSettings::newChannelColumns},

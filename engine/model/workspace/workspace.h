@@ -92,7 +92,6 @@ struct WorkspaceSettings
     bool deployAtStart = true; ///< Restores the last run's deployments at startup.
     bool clearGlobalMapAtRedeploy = true; ///< Applies to Redeploy All.
     bool portabilityWarnings = true; ///< Warns about what does not work on OIE.
-    bool warningsAsErrors = false; ///< Fails messages with a warning, from the next deployment on.
     // Script permissions and limits take effect when a channel is next deployed.
     bool scriptsMayUseFiles = true;
     bool scriptsMayUseNetwork = true;

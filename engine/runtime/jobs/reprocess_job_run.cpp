@@ -90,10 +90,6 @@ Result<void> ReprocessJobs::Run::prepare(qint64 id, std::optional<ReprocessWay> 
 {
     m_outcome.jobId = id;
     ASSIGN_OR_RETURN(m_job, m_owner.m_jobs.job(id));
-    if (m_job.wasOnlyChanged) {
-        return Error{ErrorCode::Invalid,
-                     u"Job %1 cannot be resumed. %2"_s.arg(QString::number(id), onlyChangedReason)};
-    }
     if (m_job.state != ReprocessJob::State::Finished) { // Otherwise begin() refuses it.
         RETURN_IF_ERROR(setWay(m_job, way));
         if (m_job.repairs())

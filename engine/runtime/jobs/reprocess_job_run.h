@@ -86,10 +86,6 @@ private:
     qint64 m_firstUntried = 0; ///< By the earlier runs.
 };
 
-/// Says why a job with StoredJob::wasOnlyChanged cannot run.
-inline constexpr QLatin1String onlyChangedReason(
-    "It was started with --only-changed, which has been removed");
-
 /// Gives `way` to a job that repairs and has none yet. Fails with Invalid if the job has another
 /// way, or is left without one.
 Result<void> setWay(StoredJob &job, std::optional<ReprocessWay> way);

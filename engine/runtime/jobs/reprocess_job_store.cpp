@@ -20,6 +20,7 @@ namespace {
 // In both categories, the name of a setting is the ID of its job.
 const QString jobCategory = u"reprocess.jobs"_s;
 const QString itemCategory = u"reprocess.items"_s;
+constexpr int storedJobVersion = 1; // Another needs a migration.
 
 // An input ID is "job" and three numbers of this width: the job, the item and the run. With digits
 // alone, the IDs of a job form a range in every collation.
@@ -105,13 +106,6 @@ ReprocessRequest choicesFromJson(const QJsonObject &json)
     if (!json[u"leavesOutTakenOut"].toBool())
         request.takenOut = ReprocessRequest::TakenOut::Include;
 
-    // Before version 1.4, a resend has ignored these choices.
-    if (!json.contains(u"includesWaiting") && !request.isRepair()) {
-        request.results.insert({SendResult::MayHaveArrived, SendResult::Accepted});
-        request.possiblyReplaced = ReprocessRequest::PossiblyReplaced::Send;
-        request.waiting = ReprocessRequest::Waiting::Include;
-    }
-
     for (const ReprocessWay way : {ReprocessWay::StoredContent, ReprocessWay::ProcessAgain}) {
         if (json[u"way"].toString() == reprocessWayName(way))
             request.way = way;
@@ -135,6 +129,7 @@ QString jobToText(const StoredJob &job)
     for (const auto &[index, result] : job.results)
         results[index] = QChar(u'0' + int(result));
     const QJsonObject json{
+        {u"version"_s, storedJobVersion},
         {u"id"_s, job.id},
         {u"state"_s, jobStateName(job.state)},
         {u"reason"_s, job.reason},
@@ -148,7 +143,6 @@ QString jobToText(const StoredJob &job)
         {u"run"_s, job.run},
         {u"newestJob"_s, job.newestJob},
         {u"results"_s, results},
-        {u"onlyChanged"_s, job.wasOnlyChanged},
         {u"hasAllResults"_s, job.hasAllResults}};
     return QString::fromUtf8(QJsonDocument(json).toJson(QJsonDocument::Compact));
 }
@@ -167,8 +161,7 @@ Result<StoredJob> jobFromText(const QString &text)
                   .position = json[u"position"].toInteger(),
                   .run = json[u"run"].toInt(),
                   .newestJob = json[u"newestJob"].toInteger(),
-                  .hasAllResults = json[u"hasAllResults"].toBool(),
-                  .wasOnlyChanged = json[u"onlyChanged"].toBool()};
+                  .hasAllResults = json[u"hasAllResults"].toBool()};
     const QString results = json[u"results"].toString();
     for (qsizetype index = 0; index < results.size(); ++index) {
         if (const int digit = results[index].digitValue();
@@ -181,11 +174,9 @@ Result<StoredJob> jobFromText(const QString &text)
             job.state = state;
     }
 
-    for (const QJsonValue request : json[u"requests"].toArray()) {
+    for (const QJsonValue request : json[u"requests"].toArray())
         job.requests.push_back(choicesFromJson(request.toObject()));
-        job.wasOnlyChanged |= request[u"onlyChanged"].toBool(); // As version 1.5 has stored it.
-    }
-    if (job.requests.empty() || job.position < 0)
+    if (json[u"version"] != storedJobVersion || job.requests.empty() || job.position < 0)
         return Error{ErrorCode::Corrupt, u"A stored job is malformed"_s};
     return job;
 }

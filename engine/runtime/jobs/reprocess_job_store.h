@@ -45,7 +45,6 @@ struct StoredJob
     /// were last read, and those of a run that has crashed.
     std::map<qint64, ReprocessResult> results = {};
     bool hasAllResults = false; ///< Whether `results` has every item that has had its turn.
-    bool wasOnlyChanged = false; ///< See ReprocessJob::wasOnlyChanged.
 
     const ChannelId &channelOf(size_t request) const
     {

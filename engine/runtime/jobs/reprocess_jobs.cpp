@@ -153,15 +153,6 @@ void removeIdleRequests(StoredJob &job, std::vector<ReprocessSelection> &selecti
 }
 
 // Requires that `job` is not running, although it may be stored as Running.
-Result<void> markCanceled(ReprocessJobStore &jobs, StoredJob &job, const QString &reason)
-{
-    ASSIGN_OR_RETURN(const ItemResults results, jobs.results(job));
-    job.position = ReprocessJobStore::position(job, results);
-    job.state = JobState::Canceled;
-    job.reason = reason;
-    return jobs.save(job, ReprocessJobStore::Activity::Idle);
-}
-
 } // namespace
 
 ReprocessJobs::ReprocessJobs(const ChannelRepository &channels,
@@ -540,7 +531,11 @@ Result<void> ReprocessJobs::cancel(qint64 id)
     ASSIGN_OR_RETURN(StoredJob job, m_jobs.job(id));
     if (job.state == JobState::Finished || job.state == JobState::Canceled)
         return Error{ErrorCode::Invalid, u"Job %1 is not running or paused"_s.arg(id)};
-    return markCanceled(m_jobs, job, {});
+    ASSIGN_OR_RETURN(const ItemResults results, m_jobs.results(job));
+    job.position = ReprocessJobStore::position(job, results);
+    job.state = JobState::Canceled;
+    job.reason.clear();
+    return m_jobs.save(job, ReprocessJobStore::Activity::Idle);
 }
 
 Result<std::vector<ReprocessJob>> ReprocessJobs::list(const std::vector<ChannelId> &channels,
@@ -604,10 +599,7 @@ void ReprocessJobs::recover(EventBus &events)
     warnIfFailed(jobs);
     for (size_t at = 0; jobs && at < jobs->size(); ++at) {
         StoredJob &job = (*jobs)[at];
-        const bool hasEnded = job.state == JobState::Finished || job.state == JobState::Canceled;
-        if (job.wasOnlyChanged && !hasEnded)
-            warnIfFailed(markCanceled(m_jobs, job, onlyChangedReason));
-        else if (job.state == JobState::Running)
+        if (job.state == JobState::Running)
             warnIfFailed(report(job));
         m_jobs.noteState(job);
     }

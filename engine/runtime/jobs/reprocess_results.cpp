@@ -147,8 +147,7 @@ ReprocessJob describeJob(const StoredJob &stored, const ItemResults &made,
                      .channelIds = stored.channelIds(),
                      .destinationNames = stored.destinationNames,
                      .total = stored.total,
-                     .way = stored.requests.front().way,
-                     .wasOnlyChanged = stored.wasOnlyChanged};
+                     .way = stored.requests.front().way};
     for (const auto &[index, message] : made)
         job.messages[message.channelId].add(message.messageId);
     for (const auto &[index, result] : results)

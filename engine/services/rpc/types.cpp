@@ -352,7 +352,7 @@ ENUM(WaitingMessages, Undecided, Send);
 ENUM(ServerReprocessing::Outcome, Delivered, Skipped, Waiting, Failed);
 
 STRUCT(Diagnostic, code, variant, arguments, origin, connector);
-STRUCT(DiagnosticLevels, chosen, warningsAsErrors);
+STRUCT(DiagnosticLevels, chosen);
 STRUCT(Error, code, message);
 STRUCT(Counters, received, filtered, sent, error, queued);
 STRUCT(ConnectorStatistics, current, lifetime);
@@ -468,7 +468,7 @@ STRUCT(ReprocessPlan, channelId, version, isRepair, notBefore, messages, sends, 
        inProgress, unreadable, possiblyReplaced, replacementReasons, replacements, replacedFailures,
        alreadyResent);
 STRUCT(ReprocessJob, id, state, reason, created, updated, recipients, channelIds, destinationNames,
-       total, results, messages, way, wasOnlyChanged);
+       total, results, messages, way);
 STRUCT(SearchGap, kind, channelId, example);
 STRUCT(PersonDetails, name, birthDate, messages);
 STRUCT(Person, identifier, details, messages, mergedIdentifiers);
@@ -526,12 +526,11 @@ STRUCT(AlertConditions, maxWaiting, maxWaitingMinutes, maxFailingMinutes, maxSil
        quietHours, maxAttentionMinutes);
 STRUCT(Alert, id, name, enabled, trigger, actionGroups, document, conditions, notifiesDesktop);
 STRUCT(WorkspaceSettings, deployAtStart, clearGlobalMapAtRedeploy, portabilityWarnings,
-       warningsAsErrors, scriptsMayUseFiles, scriptsMayUseNetwork, scriptsMayRunPrograms,
-       scriptSeconds, scriptMegabytes, messageSeconds, messageMegabytes, inFlightMegabytes,
-       newChannelColumns, smtpHost, smtpPort, smtpTimeout, smtpFrom, smtpSecure, smtpAuth,
-       smtpUsername, smtpPassword, smtpAuthType, smtpOAuthTokenEndpointUrl, smtpOAuthClientId,
-       smtpOAuthClientSecret, smtpOAuthScope, environmentName, environmentColor, pathMappings,
-       warningLevels);
+       scriptsMayUseFiles, scriptsMayUseNetwork, scriptsMayRunPrograms, scriptSeconds,
+       scriptMegabytes, messageSeconds, messageMegabytes, inFlightMegabytes, newChannelColumns,
+       smtpHost, smtpPort, smtpTimeout, smtpFrom, smtpSecure, smtpAuth, smtpUsername, smtpPassword,
+       smtpAuthType, smtpOAuthTokenEndpointUrl, smtpOAuthClientId, smtpOAuthClientSecret,
+       smtpOAuthScope, environmentName, environmentColor, pathMappings, warningLevels);
 STRUCT(HistorySubject, kind, id);
 STRUCT(HistoryEntry, subject, name, isDeleted);
 STRUCT(RevisionCause, kind, revertedTo);

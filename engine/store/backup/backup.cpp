@@ -10,6 +10,7 @@
 #include "engine/store/config/sql_configuration_store.h"
 #include "engine/store/keys/key_location.h"
 #include "engine/store/schema/schema.h"
+#include "engine/store/schema/upgrade.h"
 #include "engine/store/spool/spool.h"
 #include "engine/store/spool/spool_copy.h"
 #include "engine/store/statistics/totals.h"
@@ -18,6 +19,7 @@
 #include <QDir>
 #include <QFile>
 #include <QHash>
+#include <QTemporaryDir>
 
 #include <openssl/evp.h>
 
@@ -29,9 +31,6 @@ namespace {
 constexpr QLatin1String backupFileName{"millrace-backup.db"};
 constexpr QLatin1String manifestName{"SHA256SUMS"};
 constexpr QLatin1String hostKeysName{"known_hosts"};
-
-// Later versions have only added optional columns and new tables, which a copy leaves empty.
-constexpr int oldestCopiedVersion = 2;
 
 // Copies all rows between two databases of either kind, from one snapshot into one transaction.
 class DatabaseCopier
@@ -50,10 +49,10 @@ public:
         if (state)
             state = transaction.begin();
         if (state)
-            state = requireVersion(m_source, oldestCopiedVersion, Schema::currentVersion,
+            state = requireVersion(m_source, Schema::currentVersion,
                                    u"has another schema version"_s);
         if (state)
-            state = requireVersion(m_target, 0, 0, u"is not empty"_s);
+            state = requireVersion(m_target, 0, u"is not empty"_s);
         if (state)
             state = copyWorkspace();
         if (state)
@@ -62,14 +61,11 @@ public:
     }
 
 private:
-    // The step from this version to the next needs the key, and is taken when the copy is opened.
-    static constexpr int lastVersionWithoutKey = 12;
-
-    static Result<void> requireVersion(SqlConnection &connection, int lowest, int highest,
+    static Result<void> requireVersion(SqlConnection &connection, int wanted,
                                        const QString &problem)
     {
         ASSIGN_OR_RETURN(const int version, Schema::storedVersion(connection));
-        if (version < lowest || version > highest)
+        if (version != wanted)
             return Error{ErrorCode::Invalid, u"%1 %2"_s.arg(connection.name(), problem)};
         return {};
     }
@@ -77,41 +73,17 @@ private:
     Result<void> copyWorkspace()
     {
         ASSIGN_OR_RETURN(const auto channels, Schema::localChannelIds(m_source));
-        ASSIGN_OR_RETURN(const int version, Schema::storedVersion(m_source));
-        Result<void> state = Schema::createWorkspaceTables(m_target, {});
-        if (state && version < 10)
-            state = Schema::createFailedTransferTable(m_target);
-        for (const QString &table : Schema::workspaceTableNames(version)) {
-            // Removed channels are about to be dropped.
-            if (state && table != u"removed_channels")
-                state = copyTable(table);
+        RETURN_IF_ERROR(Schema::createWorkspaceTables(m_target, {}));
+        for (const QString &table : Schema::workspaceTableNames()) {
+            if (table != u"removed_channels") // They are about to be dropped.
+                RETURN_IF_ERROR(copyTable(table));
         }
+        for (const auto &[id, local] : channels)
+            RETURN_IF_ERROR(copyChannel(id, local));
 
-        for (const auto &[id, local] : channels) {
-            if (state)
-                state = copyChannel(id, local);
-            if (state && version < 7)
-                state = Schema::resolveEarlierRepairs(m_target, local);
-        }
-
-        if (state && version < 10)
-            state = Schema::convertEarlierPaths(m_target);
-        if (state && version < 14) { // The release of that version needs its key in the copy.
-            state = m_target.execute("CREATE UNIQUE INDEX batch_position_former ON batch_position "
-                                     "(channel_id, input_id)");
-        }
-
-        if (state && version < 15)
-            state = Schema::createIndexedChannelsTable(m_target);
-        if (state && version >= 14)
-            state = Totals::mergeIntoCopy(m_source, m_target);
-        if (state)
-            state = m_target.execute(
-                "UPDATE schema_version SET version = "
-                + QByteArray::number(std::max(version, lastVersionWithoutKey)));
-        if (state) // In a backup, the mark has no effect.
-            state = RestoreHold::mark(m_target);
-        return state ? clearEngineRun(m_target) : state;
+        RETURN_IF_ERROR(Totals::mergeIntoCopy(m_source, m_target));
+        RETURN_IF_ERROR(RestoreHold::mark(m_target)); // In a backup, the mark has no effect.
+        return clearEngineRun(m_target);
     }
 
     Result<void> copyChannel(const ChannelId &id, LocalChannelId local)
@@ -214,9 +186,7 @@ Result<qint64> snapshotDatabase(const QString &from, const QString &to,
 
     ASSIGN_OR_RETURN(const auto copy, SqlConnection::open(to, DatabaseAccess::ReadWrite));
     RETURN_IF_ERROR(copy->execute("PRAGMA journal_mode = MEMORY"));
-    ASSIGN_OR_RETURN(const int version, Schema::storedVersion(*copy));
-    if (version < oldestCopiedVersion)
-        return Error{ErrorCode::Invalid, u"%1 has another schema version"_s.arg(from)};
+    RETURN_IF_ERROR(RestoreHold::mark(*copy));
     RETURN_IF_ERROR(freeAllRemovedSlices(*copy));
     RETURN_IF_ERROR(clearEngineRun(*copy));
 
@@ -242,6 +212,22 @@ Result<qint64> copyDatabaseToFile(decltype(copyDatabase) &copy, const QString &f
         return Error{ErrorCode::Io, u"%1: %2"_s.arg(path, file.errorString())};
     const Result<void> synced = syncFile(path);
     return synced ? messages : Result<qint64>(synced.error());
+}
+
+// Rows can only be copied between databases of the current schema, so a copy is migrated first.
+Result<qint64> copyMigrated(const QString &from, const QString &to, const SecretKey &key,
+                            const QString &workspace, const CancellationCheck &proceed)
+{
+    const QTemporaryDir folder(QDir(workspace).filePath(u"migration-XXXXXX"_s));
+    if (!folder.isValid())
+        return Error{ErrorCode::Io, u"%1: %2"_s.arg(workspace, folder.errorString())};
+    const QString copy = folder.filePath(backupFileName);
+    RETURN_IF_ERROR(snapshotDatabase(from, copy, proceed));
+    {
+        ASSIGN_OR_RETURN(const auto opened, SqlConnection::open(copy, DatabaseAccess::ReadWrite));
+        RETURN_IF_ERROR(upgradeDatabase({*opened, ContentCodec(key), workspace}));
+    }
+    return copyDatabase(copy, to, proceed);
 }
 
 Result<void> copyKeyFiles(const QDir &from, const QDir &to)
@@ -369,27 +355,35 @@ Result<BackupReport> writeBackup(const QString &workspace, const QString &databa
     return report;
 }
 
-Result<BackupReport> restoreBackup(const QString &backup, const QString &workspace,
-                                   const QString &database, const CancellationCheck &proceed,
-                                   const std::function<Result<void>(const QString &id)> &checkKey)
+Result<BackupReport> restoreBackup(
+    const QString &backup, const QString &workspace, const QString &database,
+    const CancellationCheck &proceed,
+    const std::function<Result<SecretKey>(const QString &id)> &findKey)
 {
     const QDir folder(backup);
     RETURN_IF_ERROR(verifyBackup(folder));
     const QString source = folder.filePath(backupFileName);
-    if (checkKey) {
-        ASSIGN_OR_RETURN(const auto saved, SqlConnection::open(source, DatabaseAccess::ReadOnly));
-        // The earliest versions had no key.
-        if (const Result<QString> id = Schema::storedKeyId(*saved); id && !id->isEmpty())
-            RETURN_IF_ERROR(checkKey(*id));
-    }
+    ASSIGN_OR_RETURN(const auto saved, SqlConnection::open(source, DatabaseAccess::ReadOnly));
+    ASSIGN_OR_RETURN(const int version, Schema::storedVersion(*saved));
+    ASSIGN_OR_RETURN(const QString keyId, Schema::storedKeyId(*saved));
+    const Result<SecretKey> key = findKey ? findKey(keyId) : KeyLocation{backup}.find(keyId);
+    const bool isCurrent = version == Schema::currentVersion;
+    const bool isMigratedNow = !isCurrent && !database.isEmpty();
+    if (findKey || isMigratedNow)
+        RETURN_IF_ERROR(key);
 
     return fillEmptyFolder(folder, QDir(workspace), [&]() -> Result<qint64> {
         ASSIGN_OR_RETURN(const QString target, workspaceDatabase(workspace, database));
         // Recorded first, so that an interrupted restore is reported as a missing database.
         RETURN_IF_ERROR(saveWorkspaceDatabase(workspace, target));
         RETURN_IF_ERROR(copySpool(folder, QDir(workspace), proceed));
-        return database.isEmpty() ? copyDatabaseToFile(copyDatabase, source, target, proceed)
-                                  : copyDatabase(source, target, proceed);
+        if (isMigratedNow)
+            return copyMigrated(source, target, *key, workspace, proceed);
+        if (!database.isEmpty())
+            return copyDatabase(source, target, proceed);
+        // A file keeps its schema, and is migrated like any workspace when it is opened.
+        return copyDatabaseToFile(isCurrent ? copyDatabase : snapshotDatabase, source, target,
+                                  proceed);
     });
 }
 

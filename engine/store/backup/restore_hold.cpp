@@ -9,7 +9,7 @@ namespace millrace {
 
 Result<void> RestoreHold::mark(SqlConnection &connection)
 {
-    return connection.execute("CREATE TABLE restore_hold (unused INTEGER)");
+    return connection.execute("CREATE TABLE IF NOT EXISTS restore_hold (unused INTEGER)");
 }
 
 Result<void> RestoreHold::load()

@@ -203,6 +203,15 @@ Result<int> SqlEventStore::pruneEvents(Timestamp before)
     return count;
 }
 
+Result<void> appendEventIn(SqlConnection &connection, const ContentCodec &codec,
+                           const ServerEvent &event)
+{
+    ASSIGN_OR_RETURN(const auto serverId,
+                     selectSetting(connection, codec, u"core"_s, u"server.id"_s));
+    ASSIGN_OR_RETURN(const qint64 highest, highestEventId(connection));
+    return insertEvent(connection, highest + 1, event, serverId.value_or(QString()).toUtf8());
+}
+
 Result<void> appendEventTo(const QString &database, const SecretKey &key, const ServerEvent &event)
 {
     ASSIGN_OR_RETURN(const auto connection,

@@ -6,6 +6,8 @@
 
 namespace millrace {
 
+class ContentCodec;
+class SqlConnection;
 class WriterPool;
 
 /// Keeps the event log in the `event` table. Thread-safe. Each call blocks, briefly pauses message
@@ -27,6 +29,10 @@ private:
     const QByteArray m_serverId;
 };
 
+/// Appends one event in the open transaction of `connection`, whose database no engine is using.
+/// Fails with Io, Busy or Corrupt.
+Result<void> appendEventIn(SqlConnection &connection, const ContentCodec &codec,
+                           const ServerEvent &event);
 /// Appends one event to an existing workspace `database` over a connection of its own, without
 /// claiming the workspace. Blocks, and fails with Io, Busy or Corrupt.
 Result<void> appendEventTo(const QString &database, const SecretKey &key, const ServerEvent &event);

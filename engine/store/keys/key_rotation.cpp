@@ -133,7 +133,7 @@ Result<void> purgeReplacedRows(SqlConnection &connection)
         return purged;
     }
     ASSIGN_OR_RETURN(const auto channels, Schema::localChannelIds(connection));
-    QStringList tables = Schema::workspaceTableNames(Schema::currentVersion);
+    QStringList tables = Schema::workspaceTableNames();
     for (const auto &[id, local] : channels)
         tables += Schema::channelTableNames(local);
     return connection.execute("VACUUM FULL " + tables.join(u',').toUtf8());

@@ -186,8 +186,7 @@ Result<void> convertToVersion13(SqlConnection &connection, const ContentCodec &c
         RETURN_IF_ERROR(convertSourceMaps(channel));
         RETURN_IF_ERROR(restoreStartsOfRuns(channel));
     }
-
-    return connection.execute("UPDATE schema_version SET version = 13");
+    return {};
 }
 
 } // namespace millrace

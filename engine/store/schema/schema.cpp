@@ -477,8 +477,7 @@ Result<void> alterToVersion2(SqlConnection &connection, const QString &keyId)
             sql += withTypes(statements, dialect).replace('@', QByteArray::number(local));
     }
     RETURN_IF_ERROR(connection.execute(sql));
-    const auto updated = connection.query(u"UPDATE schema_version SET version = 2, key_id = ?"_s,
-                                          {keyId});
+    const auto updated = connection.query(u"UPDATE schema_version SET key_id = ?"_s, {keyId});
     return updated ? Result<void>() : updated.error();
 }
 
@@ -489,25 +488,22 @@ Result<void> alterToVersion3(SqlConnection &connection)
     for (const auto &[id, local] : channels)
         sql +=
             QByteArray(channelChanges3).append(originIndex).replace('@', QByteArray::number(local));
-    return connection.execute(sql + "UPDATE schema_version SET version = 3;");
+    return connection.execute(sql);
 }
 
 Result<void> alterToVersion4(SqlConnection &connection)
 {
-    return connection.execute(withTypes(messagingTables, connection.dialect())
-                              + "UPDATE schema_version SET version = 4;");
+    return connection.execute(withTypes(messagingTables, connection.dialect()));
 }
 
 Result<void> alterToVersion5(SqlConnection &connection)
 {
-    return connection.execute(withTypes(as4Tables, connection.dialect())
-                              + "UPDATE schema_version SET version = 5;");
+    return connection.execute(withTypes(as4Tables, connection.dialect()));
 }
 
 Result<void> alterToVersion6(SqlConnection &connection)
 {
-    return connection.execute(withTypes(version6Tables, connection.dialect())
-                              + "UPDATE schema_version SET version = 6;");
+    return connection.execute(withTypes(version6Tables, connection.dialect()));
 }
 
 Result<void> alterToVersion7(SqlConnection &connection)
@@ -517,11 +513,10 @@ Result<void> alterToVersion7(SqlConnection &connection)
         RETURN_IF_ERROR(
             connection.execute(QByteArray("ALTER TABLE d_mm@ ADD COLUMN resolved_by BIGINT;")
                                    .append(originalIndex)
+                                   .append(earlierRepairs)
                                    .replace('@', QByteArray::number(local))));
-        RETURN_IF_ERROR(resolveEarlierRepairs(connection, local));
     }
-    return connection.execute(withTypes(version7Tables, connection.dialect())
-                              + "UPDATE schema_version SET version = 7;");
+    return connection.execute(withTypes(version7Tables, connection.dialect()));
 }
 
 Result<void> alterToVersion9(SqlConnection &connection)
@@ -531,21 +526,22 @@ Result<void> alterToVersion9(SqlConnection &connection)
     for (const auto &[id, local] : channels)
         sql +=
             QByteArray(channelChanges9).append(repairIndex).replace('@', QByteArray::number(local));
-    return connection.execute(sql + "UPDATE schema_version SET version = 9;");
+    return connection.execute(sql);
 }
 
 Result<void> alterToVersion10(SqlConnection &connection)
 {
     ASSIGN_OR_RETURN(const auto channels, localChannelIds(connection));
     QByteArray sql = withTypes(pathTables, connection.dialect())
-        + withTypes(volumeTables, connection.dialect());
+        + withTypes(volumeTables, connection.dialect())
+        + withTypes(version7Tables, connection.dialect()) + earlierTransfers;
     for (const auto &[id, local] : channels) {
         sql += QByteArray("DROP INDEX IF EXISTS d_mm@_failed;")
                    .append(failureIndex)
+                   .append(earlierRoutes)
                    .replace('@', QByteArray::number(local));
     }
-    RETURN_IF_ERROR(connection.execute(sql + "UPDATE schema_version SET version = 10;"));
-    return convertEarlierPaths(connection);
+    return connection.execute(sql);
 }
 
 Result<void> alterToVersion11(SqlConnection &connection)
@@ -554,7 +550,7 @@ Result<void> alterToVersion11(SqlConnection &connection)
     QByteArray sql;
     for (const auto &[id, local] : channels)
         sql += QByteArray(importIndex).replace('@', QByteArray::number(local));
-    return connection.execute(sql + "UPDATE schema_version SET version = 11;");
+    return connection.execute(sql);
 }
 
 Result<void> alterToVersion12(SqlConnection &connection)
@@ -566,7 +562,7 @@ Result<void> alterToVersion12(SqlConnection &connection)
                    .append(queuePlaceIndex)
                    .append(onlyOnPostgres(channelIdentities, connection))
                    .replace('@', QByteArray::number(local));
-    return connection.execute(sql + "UPDATE schema_version SET version = 12;");
+    return connection.execute(sql);
 }
 
 Result<void> alterToVersion14(SqlConnection &connection)
@@ -581,7 +577,7 @@ Result<void> alterToVersion14(SqlConnection &connection)
                    .append(problemIndexes)
                    .replace('@', QByteArray::number(local));
     }
-    return connection.execute(sql + "UPDATE schema_version SET version = 14;");
+    return connection.execute(sql);
 }
 
 Result<void> alterToVersion15(SqlConnection &connection)
@@ -597,12 +593,7 @@ Result<void> alterToVersion15(SqlConnection &connection)
                    .replace('@', QByteArray::number(channels.value(0).toLongLong()));
     }
     channels.finish();
-    return connection.execute(sql + "UPDATE schema_version SET version = 15;");
-}
-
-Result<void> alterToVersion16(SqlConnection &connection)
-{
-    return connection.execute("UPDATE schema_version SET version = 16");
+    return connection.execute(sql);
 }
 
 Result<void> alterToVersion17(SqlConnection &connection)
@@ -612,33 +603,7 @@ Result<void> alterToVersion17(SqlConnection &connection)
     for (const auto &[id, local] : channels)
         sql += QByteArray(earlierResults).replace('@', QByteArray::number(local));
     sql.replace('?', QByteArray::number(QDateTime::currentMSecsSinceEpoch()));
-    return connection.execute(sql + "UPDATE schema_version SET version = 17;");
-}
-
-Result<void> createIndexedChannelsTable(SqlConnection &connection)
-{
-    return connection.execute(withTypes(
-        "CREATE TABLE indexed_channels (local_channel_id KEY PRIMARY KEY)", connection.dialect()));
-}
-
-Result<void> createFailedTransferTable(SqlConnection &connection)
-{
-    return connection.execute(withTypes(version7Tables, connection.dialect()));
-}
-
-Result<void> convertEarlierPaths(SqlConnection &connection)
-{
-    RETURN_IF_ERROR(createFailedTransferTable(connection));
-    ASSIGN_OR_RETURN(const auto channels, localChannelIds(connection));
-    QByteArray sql = earlierTransfers;
-    for (const auto &[id, local] : channels)
-        sql += QByteArray(earlierRoutes).replace('@', QByteArray::number(local));
     return connection.execute(sql);
-}
-
-Result<void> resolveEarlierRepairs(SqlConnection &connection, LocalChannelId local)
-{
-    return connection.execute(QByteArray(earlierRepairs).replace('@', QByteArray::number(local)));
 }
 
 Result<QString> storedKeyId(SqlConnection &connection)
@@ -647,16 +612,13 @@ Result<QString> storedKeyId(SqlConnection &connection)
     return row.next() ? row.value(0).toString() : QString();
 }
 
-QStringList workspaceTableNames(int version)
+QStringList workspaceTableNames()
 {
-    return tablesCreatedBy(workspaceTables) + tablesCreatedBy(eventTable)
-        + (version >= 4 ? tablesCreatedBy(messagingTables) : QStringList())
-        + (version >= 5 ? tablesCreatedBy(as4Tables) : QStringList())
-        + (version >= 6 ? tablesCreatedBy(version6Tables) : QStringList())
-        + (version >= 7 && version < 10 ? tablesCreatedBy(version7Tables) : QStringList())
-        + (version >= 10 ? tablesCreatedBy(pathTables) + tablesCreatedBy(volumeTables)
-                         : QStringList())
-        + (version >= 17 ? tablesCreatedBy(volumeResultTables) : QStringList());
+    QStringList names;
+    for (const char *tables : {workspaceTables, eventTable, messagingTables, as4Tables,
+                               version6Tables, pathTables, volumeTables, volumeResultTables})
+        names += tablesCreatedBy(tables);
+    return names;
 }
 
 QStringList channelTableNames(LocalChannelId local)

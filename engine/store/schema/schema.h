@@ -34,7 +34,7 @@ namespace millrace {
 namespace Schema {
 
 /// The schema version that this build writes, and the highest that it opens.
-inline constexpr int currentVersion = 17;
+inline constexpr int currentVersion = 18;
 /// A broker message's segments have the keys from its sequence number times this.
 inline constexpr qint64 brokerSegmentsPerMessage = 256;
 
@@ -67,22 +67,13 @@ Result<void> alterToVersion12(SqlConnection &connection);
 Result<void> alterToVersion14(SqlConnection &connection);
 /// Replaces the optional search index of version 14 with empty tables for word lists.
 Result<void> alterToVersion15(SqlConnection &connection);
-/// Changes no table. Version 15 cannot read the small content that is stored from now on.
-Result<void> alterToVersion16(SqlConnection &connection);
+/// Adds the results of the history to the tables of version 15 or 16, which are the same.
 Result<void> alterToVersion17(SqlConnection &connection);
-/// Creates the empty list of search indexes that versions 6 to 14 expect.
-Result<void> createIndexedChannelsTable(SqlConnection &connection);
-/// Creates the table that versions 7 to 9 had in place of path_entry, so that it can be copied.
-Result<void> createFailedTransferTable(SqlConnection &connection);
-/// Fills path_entry and channel_route from that table, which it drops, and from the messages.
-Result<void> convertEarlierPaths(SqlConnection &connection);
-/// Resolves the failures of a channel that were reprocessed before version 7.
-Result<void> resolveEarlierRepairs(SqlConnection &connection, LocalChannelId local);
 /// Returns the SecretKey::id() of the workspace key.
 Result<QString> storedKeyId(SqlConnection &connection);
 
-/// Returns the names of the tables that do not belong to a channel, in `version` 2 or later.
-QStringList workspaceTableNames(int version);
+/// Returns the names of the tables that do not belong to a channel.
+QStringList workspaceTableNames();
 /// Returns the names of one channel's tables.
 QStringList channelTableNames(LocalChannelId local);
 /// Returns the local number of every channel that has tables.

@@ -5,6 +5,7 @@
 #include "engine/store/backup/compaction.h"
 #include "engine/store/channel_rows.h"
 #include "engine/store/config/sql_configuration_store.h"
+#include "engine/store/schema/configuration_upgrade.h"
 #include "engine/store/schema/run_record_upgrade.h"
 #include "engine/store/schema/schema.h"
 
@@ -144,63 +145,76 @@ Result<void> discardReplacedRows(SqlConnection &connection)
                                                     : "VACUUM FULL channel, configuration");
 }
 
-// Brings a database to `version` from that of the preceding migration.
-struct SchemaMigration
+// One of the steps that bring a database to `version`.
+struct Migration
 {
     int version;
-    Result<void> (*apply)(SqlConnection &, const ContentCodec &);
+    Result<void> (*apply)(const Upgrade &);
 };
 
 template<Result<void> (*alter)(SqlConnection &)>
-Result<void> withoutCodec(SqlConnection &connection, const ContentCodec &)
+Result<void> withoutCodec(const Upgrade &upgrade)
 {
-    return alter(connection);
+    return alter(upgrade.connection);
 }
 
-constexpr auto schemaMigrations = std::to_array<SchemaMigration>({
-    {2, convertToVersion2},
+template<Result<void> (*convert)(SqlConnection &, const ContentCodec &)>
+Result<void> withCodec(const Upgrade &upgrade)
+{
+    return convert(upgrade.connection, upgrade.codec);
+}
+
+// Versions 8 and 16 only keep earlier programs from reading what is stored since.
+constexpr auto migrations = std::to_array<Migration>({
+    {2, withCodec<convertToVersion2>},
     {3, withoutCodec<Schema::alterToVersion3>},
     {4, withoutCodec<Schema::alterToVersion4>},
     {5, withoutCodec<Schema::alterToVersion5>},
     {6, withoutCodec<Schema::alterToVersion6>},
     {7, withoutCodec<Schema::alterToVersion7>},
-    {9, withoutCodec<Schema::alterToVersion9>}, // Version 8 has the tables of version 7.
+    {9, withoutCodec<Schema::alterToVersion9>},
     {10, withoutCodec<Schema::alterToVersion10>},
     {11, withoutCodec<Schema::alterToVersion11>},
     {12, withoutCodec<Schema::alterToVersion12>},
-    {13, convertToVersion13},
+    {13, withCodec<convertToVersion13>},
     {14, withoutCodec<Schema::alterToVersion14>},
     {15, withoutCodec<Schema::alterToVersion15>},
-    {16, withoutCodec<Schema::alterToVersion16>},
     {17, withoutCodec<Schema::alterToVersion17>},
+    {18, removeDefaultBrokerLimits},
+    {18, disableChannelsWithoutScripts},
+    {18, storeOutputLocations},
+    {18, convertStoredSettings},
+    {18, convertStoredJobs},
 });
-static_assert(schemaMigrations.back().version == Schema::currentVersion);
+static_assert(migrations.back().version == Schema::currentVersion);
 
-Result<void> migrateTables(SqlConnection &connection, int version, const ContentCodec &codec)
+Result<void> runMigrations(const Upgrade &upgrade, int version)
 {
     if (version == 0)
-        return Schema::createWorkspaceTables(connection, codec.key().id());
+        return Schema::createWorkspaceTables(upgrade.connection, upgrade.codec.key().id());
 
-    for (const SchemaMigration &migration : schemaMigrations) {
+    for (const Migration &migration : migrations) {
         if (migration.version > version)
-            RETURN_IF_ERROR(migration.apply(connection, codec));
+            RETURN_IF_ERROR(migration.apply(upgrade));
     }
-    return {};
+    return upgrade.connection.execute("UPDATE schema_version SET version = "
+                                      + QByteArray::number(Schema::currentVersion));
 }
 
-Result<void> createOrUpgrade(SqlConnection &connection, int version, const ContentCodec &codec)
+Result<void> createOrUpgrade(const Upgrade &upgrade)
 {
+    ASSIGN_OR_RETURN(const int version, Schema::storedVersion(upgrade.connection));
     const bool wasUnencrypted = version == 1;
     if (wasUnencrypted)
-        RETURN_IF_ERROR(purgeVersion1(connection));
+        RETURN_IF_ERROR(purgeVersion1(upgrade.connection));
 
-    SqlTransaction transaction(connection);
+    SqlTransaction transaction(upgrade.connection);
     RETURN_IF_ERROR(transaction.begin());
-    RETURN_IF_ERROR(migrateTables(connection, version, codec));
+    RETURN_IF_ERROR(runMigrations(upgrade, version));
     RETURN_IF_ERROR(transaction.commit());
 
     if (wasUnencrypted)
-        return discardReplacedRows(connection);
+        return discardReplacedRows(upgrade.connection);
     return {};
 }
 
@@ -230,10 +244,10 @@ Result<void> checkBeforeUpgrade(SqlConnection &connection)
     return upgradeError(connection, {ErrorCode::Corrupt, u"it is damaged, and was not changed"_s});
 }
 
-Result<void> upgradeDatabase(SqlConnection &connection, int version, const ContentCodec &codec)
+Result<void> upgradeDatabase(const Upgrade &upgrade)
 {
-    if (const Result<void> upgraded = createOrUpgrade(connection, version, codec); !upgraded)
-        return upgradeError(connection, upgraded.error());
+    if (const Result<void> upgraded = createOrUpgrade(upgrade); !upgraded)
+        return upgradeError(upgrade.connection, upgraded.error());
     return {};
 }
 

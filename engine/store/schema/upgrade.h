@@ -10,11 +10,20 @@ namespace millrace {
 /// whole file on the connection's thread and changes nothing.
 Result<void> checkBeforeUpgrade(SqlConnection &connection);
 
-/// Brings a database from `version`, which is 0 if it is empty, to Schema::currentVersion.
+/// What the migrations work on.
+struct Upgrade
+{
+    SqlConnection &connection;
+    const ContentCodec &codec;
+    QString folder; ///< That of the workspace.
+};
+
+/// Brings a database, which may be empty, to Schema::currentVersion by running each migration that
+/// it lacks. The event "Workspace upgraded" reports what could not be converted exactly.
 ///
 /// The change is one transaction, so a failure or a crash leaves the old version intact. The caller
 /// must have excluded other engines. Runs on the connection's thread, for a time proportional to
 /// the size of the database. Fails with Io, Busy or Corrupt.
-Result<void> upgradeDatabase(SqlConnection &connection, int version, const ContentCodec &codec);
+Result<void> upgradeDatabase(const Upgrade &upgrade);
 
 } // namespace millrace

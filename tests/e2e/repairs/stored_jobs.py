@@ -324,14 +324,5 @@ def a_job_needs_attention_until_it_is_resumed_or_canceled(box):
     expect(paused_jobs(box), [])
 
 
-@check
-def only_changed_fails_with_an_explanation(box):
-    peer = delivered(box)
-    for options in ["--only-changed"], ["--resend", "--ignore", "MSH-7"]:
-        said = box.run("reprocess", "--channel", "out", "--all", *options, code=2).stderr
-        assert b"have been removed" in said and b"--resend" in said, said
-    expect(peer.received, [])
-
-
 if __name__ == "__main__":
     sys.exit(main(__doc__))

@@ -5,6 +5,7 @@
 import copy
 import json
 import pathlib
+import re
 import sys
 import tarfile
 import xml.etree.ElementTree as ET
@@ -14,8 +15,13 @@ from harness import TESTS, check, expect, main, until
 from scripted_peers import Http, Peer, http_sender, reply
 
 
+def ended_jobs(box):
+    """Returns the ID of each job that an event of the upgrade names."""
+    return sorted(map(int, re.findall(r"Job (\d+) has been ended", box.output("events"))))
+
+
 @check
-def failures_and_a_paused_job_outlast_the_upgrade(box):
+def failures_of_a_paused_job_outlast_the_upgrade(box):
     def failures():
         found = box.json("messages", "--channel", "out", "--query", "has:failure")
         expect(json.loads(box.output("status"))["attention"]["unresolved"], len(found))
@@ -25,19 +31,22 @@ def failures_and_a_paused_job_outlast_the_upgrade(box):
         archive.extractall(box.folder)
     peer = Peer(box, Http, reply(200))
     box.serve(box.channel("out", destination=http_sender(peer)))
-    # These three are what version 1.1.0 has printed.
+    # These two are what version 1.1.0 has printed.
     expect(failures(), [4, 8, 9, 10, 11, 12])
     outcomes = [each["outcome"] for each in box.engine.messages("out")]
     expect(outcomes, ["resolved", "delivered"] + ["failed"] * 10)
     expect(
         [(job["state"], job["results"]) for job in json.loads(box.output("jobs", "--json"))],
-        [("paused", {"not-sent": 3}), ("finished", {"refused": 1}), ("finished", {"accepted": 1})],
+        [
+            ("finished", {"not-sent": 3, "left-out": 2}),
+            ("finished", {"refused": 1}),
+            ("finished", {"accepted": 1}),
+        ],
     )
+    expect(ended_jobs(box), [3])
 
-    box.run("reprocess", "--resume", 3, "--process-again")
-    expect(failures(), [4])
     box.run("reprocess", "--channel", "out", "--all", "--process-again")
-    expect(peer.received, [b"m1", b"m2", b"m3", b"m4", b"m5", b"twice"])
+    expect(peer.received, [b"twice", b"m1", b"m2", b"m3", b"m4", b"m5"])
     expect((failures(), len(box.engine.messages("out"))), ([], 12))
 
 
@@ -88,13 +97,10 @@ def interrupted_repairs_of_version_1_3_become_failures(box):
     expect({name: send_results(name) for name in expected}, expected)
     expect((open_failures(), peer.received), (16, []))
 
-    said = box.run("reprocess", "--resume", 6, code=2).stderr.decode()
-    assert "--stored-content" in said and "--process-again" in said, said
+    # No job says how it is to go on.
+    expect(ended_jobs(box), [1, 2, 3, 4, 5, 6, 7])
+    assert b"has finished" in box.run("reprocess", "--resume", 6, code=1).stderr
     expect(peer.received, [])
-
-    box.run("reprocess", "--resume", 6, "--stored-content")
-    box.run("reprocess", "--resume", 1, "--process-again")
-    expect(peer.received, [b"stored 1 m2", b"single 1 m2 new"])
 
     for name in expected:
         options = "--all", "--include", "may-have-arrived", "--process-again"
@@ -106,8 +112,7 @@ def interrupted_repairs_of_version_1_3_become_failures(box):
         for number in range(1, size + 1)
         for patient in ("m1", "m2")
     }
-    delivered = {b"chain 1 m1 new", b"stored 1 m2 new", b"single 1 m2 new"}
-    expect(sorted(peer.received[2:]), sorted(everything - delivered))
+    expect(sorted(peer.received), sorted(everything - {b"chain 1 m1 new"}))
     until(lambda: open_failures() == 0, "the failures to be closed")
 
 

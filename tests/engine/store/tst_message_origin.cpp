@@ -37,9 +37,10 @@ private Q_SLOTS:
         checkOrigins();
     }
 
-    // Restoring an old backup copies its database in the same way.
-    void copiesVersion2()
+    void restoresABackupOfVersion2()
     {
+        if (m_databases.isPostgres())
+            QSKIP("Every backup is a SQLite file.");
         downgrade();
         const QTemporaryDir folder;
         const auto proceed = [] { return Result<void>(); };

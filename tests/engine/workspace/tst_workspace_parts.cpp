@@ -3,6 +3,7 @@
 #include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
+#include "engine/db/sql_connection.h"
 #include "engine/services/engine.h"
 #include "engine/store/sql_message_store.h"
 #include "engine/store/workspace_database.h"
@@ -97,7 +98,7 @@ private Q_SLOTS:
     void librariesOfOneNameAreBothKept();
     void anOlderLibraryReplacesNothing();
     void aLibraryThatCannotBeReadIsNamedAndStays();
-    void channelsOfEarlierVersionsKeepTheirTemplates();
+    void storedChannelsRunWithTheirBundledTemplates();
     void globalScriptsSeeLibraries();
     void scriptsSeeTheConfigurationMapAtOnce();
     void settingsRestrictScripts();
@@ -471,7 +472,7 @@ void tst_WorkspaceParts::aLibraryThatCannotBeReadIsNamedAndStays()
 
 // They are stored with each channel; here two of one name with templates of one id, and other code
 // of one id and revision.
-void tst_WorkspaceParts::channelsOfEarlierVersionsKeepTheirTemplates()
+void tst_WorkspaceParts::storedChannelsRunWithTheirBundledTemplates()
 {
     {
         const auto store = openStore();
@@ -497,9 +498,6 @@ void tst_WorkspaceParts::channelsOfEarlierVersionsKeepTheirTemplates()
 
     for (int i = 0; i < 2; ++i) {
         open(u"data"_s);
-        QCOMPARE(m_engine->configuration().codeTemplateLibraries().size(), size_t(3));
-        QVERIFY(!m_engine->channels().channelConfig(u"two"_s)->document.find(
-            "exportData/codeTemplateLibraries"));
         deploy(u"one"_s);
         deploy(u"two"_s);
         deploy(u"three"_s);
@@ -833,6 +831,9 @@ void tst_WorkspaceParts::disablesAChannelThatWasStoredWithoutItsScripts()
     const QByteArray xml =
         channelXml("one", "msg").replace("</channel>", "<script millraceFile=\"a.js\"/></channel>");
     QVERIFY(openStore()->configuration().saveChannel({u"one"_s, u"one"_s, 1, xml}));
+    const QString database = m_folder->filePath(u"data/millrace.db"_s);
+    QVERIFY((*SqlConnection::open(database, DatabaseAccess::ReadWrite))
+                ->execute("UPDATE schema_version SET version = 17"));
     open(u"data"_s);
     const Result<ChannelConfig> channel = m_engine->channels().channelConfig(u"one"_s);
     QVERIFY(channel);

@@ -112,7 +112,6 @@ private Q_SLOTS:
     void closesEarlierTriesWithOneClick();
     void choosesAmongTheGroupsOfARepair();
     void runsOnlyTheCheckedFollowers();
-    void asksForTheWayOfAnOldJob();
     void copiesAFixToALaterChannel();
     void exportsEncryptedArchive();
     void anInvalidSearchIsNoScope();
@@ -682,19 +681,6 @@ void tst_MessageActions::copiesAFixToALaterChannel()
     const Result<Message> routed = m_engine->messages().loadMessage(u"Later"_s, 2).result();
     QVERIFY(routed);
     QCOMPARE(routed->connectorMessages.front().raw->data, QByteArray("fixed"));
-}
-
-void tst_MessageActions::asksForTheWayOfAnOldJob()
-{
-    open();
-    const ReprocessJob old{.id = 7, .recipients = ReprocessRequest::Recipients::Undelivered};
-    Q_EMIT m_browser->messageActions()->panel()->resumeRequested(old);
-    QVERIFY(waitForIdle());
-    QVERIFY(barText().startsWith(u"This job was started by an earlier version"_s));
-
-    clickLink(u"Process again"_s);
-    QVERIFY(waitForIdle());
-    QVERIFY(barText().startsWith(u"The operation failed."_s)); // The engine has no such job.
 }
 
 void tst_MessageActions::exportsDeidentifiedMessages()

@@ -36,7 +36,6 @@ namespace millrace::ui {
 namespace {
 
 constexpr int stateVersion = 6;
-constexpr int stateVersionWithMoreToggles = 5; // It began with two that no longer exist.
 
 // Returns the type of StageContent::earlier for Encoded or Sent.
 ContentType earlierType(ContentType type)
@@ -883,15 +882,13 @@ void MessagePanes::restoreState(const QByteArray &state)
     int version = 0;
     int followed = 0;
     in >> version >> followed;
-    if (version == stateVersionWithMoreToggles) {
-        in.skipRawData(2);
-        version = stateVersion;
-    }
     std::array<bool, PaneTools::toggleCount> toggles{};
     for (bool &isOn : toggles)
         in >> isOn;
     int page = 0;
-    in >> page;
+    bool isPair = false;
+    double share = 0;
+    in >> page >> isPair >> share;
     if (version != stateVersion || in.status() != QDataStream::Ok)
         return;
     if (followed != sourceMetaDataId && hasConnector(followed))
@@ -899,10 +896,6 @@ void MessagePanes::restoreState(const QByteArray &state)
     for (size_t i = 0; i < toggles.size(); ++i)
         m_tools->setOn(PaneTools::Toggle(i), toggles[i]);
     m_details->setPage(MessageDetails::Page(std::clamp(page, 0, int(MessageDetails::Page::Info))));
-
-    bool isPair = false; // Version 1.2 did not save it.
-    double share = 0;
-    in >> isPair >> share;
     m_grid->setDraggedShare(share);
     setView(isPair ? PaneGrid::View::RawAndSent : PaneGrid::View::FiveStages);
 }

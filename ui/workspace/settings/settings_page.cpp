@@ -496,11 +496,6 @@ void SettingsPage::makeWorkspaceSection(QVBoxLayout *page)
                                 tr("Clear global map on redeploy of all channels"));
     m_portability = addCheck(layout, u"portabilityWarnings"_s,
                              tr("Warn about features that do not work on OIE"));
-    m_warningsAsErrors = addCheck(layout, u"warningsAsErrors"_s,
-                                  tr("Treat message warnings as errors"));
-    m_warningsAsErrors->setToolTip(
-        tr("A message that is empty, or has replaced characters or unset "
-           "variables, is not sent. Applies from the next deployment."));
 
     m_warningLevels = new WarningLevelsList(this);
     connect(m_warningLevels, &WarningLevelsList::edited, this, &SettingsPage::edited);
@@ -693,7 +688,6 @@ SettingsPage::State SettingsPage::formState() const
     workspace.deployAtStart = m_deployAtStart->isChecked();
     workspace.clearGlobalMapAtRedeploy = m_clearGlobalMap->isChecked();
     workspace.portabilityWarnings = m_portability->isChecked();
-    workspace.warningsAsErrors = m_warningsAsErrors->isChecked();
     workspace.warningLevels = m_warningLevels->levels();
     workspace.newChannelColumns = m_columns->columns();
     workspace.scriptsMayUseFiles = m_files->isChecked();
@@ -728,7 +722,6 @@ void SettingsPage::showState(const State &state)
     m_deployAtStart->setChecked(state.workspace.deployAtStart);
     m_clearGlobalMap->setChecked(state.workspace.clearGlobalMapAtRedeploy);
     m_portability->setChecked(state.workspace.portabilityWarnings);
-    m_warningsAsErrors->setChecked(state.workspace.warningsAsErrors);
     m_warningLevels->setLevels(state.workspace.warningLevels);
     m_columns->setColumns(state.workspace.newChannelColumns);
     m_columns->setProblem({});

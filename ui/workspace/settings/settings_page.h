@@ -150,7 +150,6 @@ private:
     QCheckBox *m_deployAtStart = nullptr;
     QCheckBox *m_clearGlobalMap = nullptr;
     QCheckBox *m_portability = nullptr;
-    QCheckBox *m_warningsAsErrors = nullptr;
     WarningLevelsList *m_warningLevels = nullptr;
     MetaDataColumnsTable *m_columns = nullptr;
     QCheckBox *m_files = nullptr;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests reprocessing, deleting, exporting and importing messages in a real workspace.
 #include "engine/base/literals.h"
+#include "engine/db/sql_connection.h"
 #include "engine/model/message/message_document.h"
 #include "engine/services/engine.h"
 #include "engine/store/config/configuration_store.h"
@@ -270,6 +271,8 @@ void TestMessageJobs::cancelsAnUnfinishedJobOfOnlyChanged()
         QString job = *need(settings.setting(u"reprocess.jobs"_s, u"1"_s));
         job.replace(uR"("overwrites":)"_s, uR"("onlyChanged":true,"overwrites":)"_s);
         need(settings.saveSetting(u"reprocess.jobs"_s, u"1"_s, job));
+        need(need(SqlConnection::open(database, DatabaseAccess::ReadWrite))
+                 ->execute("UPDATE schema_version SET version = 17"));
     }
 
     for (int start = 0; start < 2; ++start) {
@@ -277,10 +280,9 @@ void TestMessageJobs::cancelsAnUnfinishedJobOfOnlyChanged()
         m_engine = need(Engine::open(options));
         const ReprocessJob job = need(m_engine->messages().reprocessJobs({}, 0).result()).at(0);
         QCOMPARE(job.state, ReprocessJob::State::Canceled);
-        QVERIFY(!job.canResume());
-        QVERIFY(m_engine->messages().resumeReprocessing(1, {}).result().error().message.contains(
-            u"--only-changed"));
+        QVERIFY(job.reason.contains(u"--only-changed"));
     }
+    QCOMPARE(need(m_engine->messages().resumeReprocessing(1, {}).result()).done, 0);
     QCOMPARE(ids().size(), 3u);
 }
 
