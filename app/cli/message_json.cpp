@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/message_json.h"
 
+#include "app/cli/command_line.h"
 #include "engine/base/literals.h"
 #include "engine/model/errors/error_text.h"
 #include "engine/model/errors/warning_state.h"
 #include "engine/model/message/earlier_runs.h"
 #include "engine/model/queries/message_jobs.h"
+#include "engine/model/secrets/credential_mask.h"
 
 #include <QDateTime>
 #include <QJsonArray>
@@ -260,8 +262,17 @@ void applySearchedOutcome(const MessageSummary &match, QJsonObject &json)
         json.insert(u"blockedBy"_s, toArray(match.blockers));
 }
 
-QJsonObject messageToJson(const Message &message)
+PrintedCredentials printedCredentials(const CommandLine &line)
 {
+    return line.has(u"--include-credentials"_s) ? PrintedCredentials::Shown
+                                                : PrintedCredentials::Masked;
+}
+
+QJsonObject messageToJson(Message message, PrintedCredentials credentials)
+{
+    if (credentials == PrintedCredentials::Masked)
+        std::ranges::for_each(message.connectorMessages, maskCredentials);
+
     QJsonArray connectorMessages;
     for (const ConnectorMessage &connectorMessage : message.connectorMessages)
         connectorMessages.append(connectorMessageToJson(connectorMessage));

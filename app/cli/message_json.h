@@ -12,8 +12,15 @@
 
 namespace millrace {
 
+struct CommandLine;
+
+/// Whether headers such as Authorization are printed; see maskCredentials().
+enum class PrintedCredentials { Masked, Shown };
+
+/// Returns what the option --include-credentials says.
+PrintedCredentials printedCredentials(const CommandLine &line);
 /// Returns the message with its connector messages, contents and maps.
-QJsonObject messageToJson(const Message &message);
+QJsonObject messageToJson(Message message, PrintedCredentials credentials);
 /// If `match` was found by a search for some destinations, makes the outcome in `json`, which is
 /// from messageToJson(), theirs.
 void applySearchedOutcome(const MessageSummary &match, QJsonObject &json);

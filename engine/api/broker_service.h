@@ -21,7 +21,9 @@ public:
 
     virtual QFuture<Result<broker::Status>> status() = 0;
     /// Starts the broker, on `port` instead of the configured one if that is given. Fails with Busy
-    /// if the port is in use, or with Invalid if the settings are not safe.
+    /// if the port is in use, or with Invalid if the settings are not safe. Unless
+    /// Settings::opensPort(), it serves only the workspace, and a given `port` is a
+    /// Status::problem.
     virtual QFuture<Result<void>> goOnline(std::optional<int> port = {}) = 0;
     /// Closes all connections and refuses new ones, even of channels, until goOnline().
     virtual QFuture<Result<void>> goOffline() = 0;

@@ -20,8 +20,13 @@ class StorageService
 public:
     virtual ~StorageService() = default;
 
-    /// Writes a backup. Fails with Invalid unless `folder` is new or empty, or with Corrupt.
-    virtual QFuture<Result<BackupReport>> backUp(const QString &folder) = 0;
+    /// Writes a backup. Fails with Invalid if `key` is Unchosen or `folder` is neither new nor
+    /// empty, or with Corrupt.
+    virtual QFuture<Result<BackupReport>> backUp(const QString &folder, BackupKey key) = 0;
+    /// Returns what the user has chosen for the backups of this workspace.
+    virtual QFuture<Result<BackupKey>> backupKey() = 0;
+    /// Remembers the user's choice. Fails with Io.
+    virtual QFuture<Result<void>> setBackupKey(BackupKey key) = 0;
     /// Creates another workspace in `folder` from `backup`. Fails like backUp().
     virtual QFuture<Result<BackupReport>> restore(const QString &backup, const QString &folder) = 0;
     /// Verifies all stored data. Damage is listed in the report and is not a failure.

@@ -47,6 +47,7 @@ millrace_add_module(millrace_authoring
         document_fields.cpp
         documents.cpp
         export_file.cpp
+        export_secrets.cpp
         fhir_output.cpp
         handovers.cpp
         hl7_names.cpp

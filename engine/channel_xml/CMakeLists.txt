@@ -22,6 +22,7 @@ millrace_add_module(millrace_channel_xml
         millrace_settings.cpp
         mirth_sync_files.cpp
         plain_files.cpp
+        script_secrets.cpp
         secrets.cpp
         server_configuration.cpp
         workspace_parts.cpp

@@ -9,8 +9,10 @@
 #include <QVariant>
 #include <QtEndian>
 
+#include <arpa/inet.h>
 #include <libpq-fe.h>
 
+#include <algorithm>
 #include <array>
 #include <charconv>
 #include <cstring>
@@ -139,6 +141,17 @@ QString addressOf(std::map<QByteArray, QByteArray> parts)
             address += std::exchange(separator, '&') + key + '=' + value.toPercentEncoding("/:,");
     }
     return QString::fromUtf8(address);
+}
+
+// An empty host is the default socket, and so are paths and abstract names.
+bool isLocalPostgresHost(const QByteArray &host)
+{
+    in_addr address{};
+    constexpr in_addr_t loopbackNetwork = 127;
+    if (inet_pton(AF_INET, host.constData(), &address) == 1)
+        return ntohl(address.s_addr) >> IN_CLASSA_NSHIFT == loopbackNetwork;
+    return host.isEmpty() || host.startsWith('/') || host.startsWith('@') || host == "::1"
+        || host.toLower() == "localhost";
 }
 
 } // namespace
@@ -285,6 +298,31 @@ QString PostgresConnection::nameOf(const QString &address)
 {
     const Result<std::map<QByteArray, QByteArray>> parts = partsOf(address);
     return parts ? addressOf(*parts) : u"PostgreSQL"_s;
+}
+
+QString PostgresConnection::withVerifiedTls(const QString &address)
+{
+    const Result<std::map<QByteArray, QByteArray>> parts = partsOf(address);
+    if (!parts)
+        return address;
+    const auto valueOf = [&parts](const char *key, const char *variable) {
+        return parts->contains(key) ? parts->at(key) : qgetenv(variable);
+    };
+    // A service's file has the options of the URL, including its host.
+    const bool statesEncryption = parts->contains("sslmode") || parts->contains("service")
+        || valueOf("gssencmode", "PGGSSENCMODE") == "require";
+    const QByteArrayList hosts = valueOf("host", "PGHOST").split(',')
+        + valueOf("hostaddr", "PGHOSTADDR").split(',');
+    if (statesEncryption || std::ranges::all_of(hosts, isLocalPostgresHost))
+        return address;
+
+    // A password before the host may have a question mark too.
+    const qsizetype path = address.indexOf(u'/', address.indexOf(u"://") + 3);
+    const qsizetype server = address.left(path).indexOf(u'@') + 1;
+    QString separator = address.indexOf(u'?', server) < 0 ? u"?"_s : u"&"_s;
+    if (address.endsWith(u'?') || address.endsWith(u'&'))
+        separator.clear();
+    return address + separator + u"sslmode=verify-full"_s;
 }
 
 PostgresConnection::PostgresConnection(QSqlDatabase database, const QString &name)

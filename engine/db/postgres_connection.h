@@ -28,6 +28,9 @@ public:
                                                        DatabaseAccess access);
     /// Returns `address` without passwords, or "PostgreSQL" if it cannot be parsed.
     static QString nameOf(const QString &address);
+    /// Returns `address` with `sslmode=verify-full` if it leads to another host, and says nothing
+    /// about encryption. A malformed one is returned unchanged.
+    static QString withVerifiedTls(const QString &address);
 
     bool isLost() const override;
     Result<std::unique_ptr<SqlStatement>> prepare(const QByteArray &sql) override;

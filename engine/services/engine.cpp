@@ -71,6 +71,7 @@
 #include "engine/services/request_runner.h"
 #include "engine/services/workspace_damage.h"
 #include "engine/store/backup/backup.h"
+#include "engine/store/backup/backup_key.h"
 #include "engine/store/backup/compaction.h"
 #include "engine/store/backup/database_check.h"
 #include "engine/store/backup/restore_hold.h"
@@ -179,11 +180,15 @@ Result<std::unique_ptr<SqlMessageStore>> openStoreWithIsolation(EngineOptions &o
                                                                 const QString &database)
 {
     const bool wantsIsolation = options.isolation == Isolation::Isolated;
-    ASSIGN_OR_RETURN(const bool becomesIsolated,
-                     wantsIsolation ? isUnusedDatabase(database) : Result<bool>(false));
+    const bool mayBeNew = options.access == EngineOptions::Access::Run
+        && !hasWorkspaceDatabase(options.dataDir);
+    ASSIGN_OR_RETURN(const bool isNew,
+                     wantsIsolation || mayBeNew ? isUnusedDatabase(database) : Result<bool>(false));
     ASSIGN_OR_RETURN(auto store, openWorkspaceStore(options, database));
-    if (becomesIsolated)
+    if (isNew && wantsIsolation)
         RETURN_IF_ERROR(EndpointRepository::markAsIsolated(store->configuration()));
+    if (isNew)
+        RETURN_IF_ERROR(saveBackupKey(store->configuration(), BackupKey::Unchosen));
 
     ASSIGN_OR_RETURN(options.isolation, EndpointRepository::readIsolation(store->configuration()));
     if (wantsIsolation && options.isolation == Isolation::Ordinary) {

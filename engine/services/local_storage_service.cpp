@@ -7,6 +7,7 @@
 #include "engine/base/target_file.h"
 #include "engine/services/request_runner.h"
 #include "engine/store/backup/backup.h"
+#include "engine/store/backup/backup_key.h"
 #include "engine/store/backup/database_check.h"
 #include "engine/store/sql_message_store.h"
 #include "engine/workspace/channel_repository.h"
@@ -28,14 +29,36 @@ CancellationCheck untilCanceled(const JobControl &control)
 
 } // namespace
 
-QFuture<Result<BackupReport>> LocalStorageService::backUp(const QString &folder)
+QFuture<Result<BackupReport>> LocalStorageService::backUp(const QString &folder, BackupKey key)
 {
-    const auto work = [this, folder](const JobControl &control) -> Result<BackupReport> {
+    const auto work = [this, folder, key](const JobControl &control) -> Result<BackupReport> {
+        if (key == BackupKey::Unchosen)
+            return Error{ErrorCode::Invalid, u"Choose whether the backup holds the key"_s};
         RETURN_IF_ERROR(checkTargetFile(folder, ExistingFile::Keep));
         RETURN_IF_ERROR(m_store.applyJournal());
-        return writeBackup(m_dataDir, m_store.database(), folder, untilCanceled(control));
+        ASSIGN_OR_RETURN(
+            BackupReport report,
+            writeBackup(m_dataDir, m_store.database(), folder, untilCanceled(control), key));
+        if (key == BackupKey::Included && !report.includesKey) {
+            RETURN_IF_ERROR(addKeyToBackup(folder, m_store.key(), m_store.database()));
+            report.includesKey = true;
+        }
+        return report;
     };
-    return m_runner.job(u"Backup"_s, {u"Back up workspace"_s, {{u"path"_s, folder}}}, work);
+    return m_runner.job(
+        u"Backup"_s,
+        {u"Back up workspace"_s, {{u"path"_s, folder}, {u"key"_s, backupKeyName(key)}}}, work);
+}
+
+QFuture<Result<BackupKey>> LocalStorageService::backupKey()
+{
+    return m_runner.run([this] { return chosenBackupKey(m_store.configuration(), m_dataDir); });
+}
+
+QFuture<Result<void>> LocalStorageService::setBackupKey(BackupKey key)
+{
+    return m_runner.runAudited({u"Save backup settings"_s, {{u"key"_s, backupKeyName(key)}}},
+                               [this, key] { return saveBackupKey(m_store.configuration(), key); });
 }
 
 QFuture<Result<BackupReport>> LocalStorageService::restore(const QString &backup,

@@ -21,7 +21,9 @@ public:
           m_keyFile(std::move(keyFile))
     {}
 
-    QFuture<Result<BackupReport>> backUp(const QString &folder) override;
+    QFuture<Result<BackupReport>> backUp(const QString &folder, BackupKey key) override;
+    QFuture<Result<BackupKey>> backupKey() override;
+    QFuture<Result<void>> setBackupKey(BackupKey key) override;
     QFuture<Result<BackupReport>> restore(const QString &backup, const QString &folder) override;
     QFuture<Result<CheckReport>> check() override;
     QFuture<Result<QString>> keyFile() override;

@@ -13,6 +13,7 @@ millrace_add_module(millrace_store
         PkgConfig::zstd
     SOURCES
         backup/backup.cpp
+        backup/backup_key.cpp
         backup/compaction.cpp
         backup/database_check.cpp
         backup/restore_hold.cpp

@@ -3,7 +3,7 @@
 
 #include "engine/base/durable_file.h"
 #include "engine/base/literals.h"
-#include "engine/db/sql_connection.h"
+#include "engine/db/postgres_connection.h"
 
 #include <QDir>
 #include <QFile>
@@ -83,16 +83,25 @@ Result<QString> workspaceDatabase(const QString &folder, const QString &requeste
             ErrorCode::Invalid,
             u"the workspace %1 already stores its messages in millrace.db; use an empty folder"_s
                 .arg(folder)};
-    if (!known->isEmpty() && SqlConnection::nameOf(*known) != SqlConnection::nameOf(requested))
+    // A service repeats the URI with which it has created the workspace.
+    const QString verified = PostgresConnection::withVerifiedTls(requested);
+    if (known->isEmpty() || SqlConnection::nameOf(*known) == SqlConnection::nameOf(verified))
+        return verified;
+    if (SqlConnection::nameOf(*known) != SqlConnection::nameOf(requested))
         return Error{ErrorCode::Invalid,
                      u"the workspace %1 already uses %2 (see its file \"database\")"_s.arg(
                          folder, SqlConnection::nameOf(*known))};
     return requested;
 }
 
+bool hasWorkspaceDatabase(const QString &folder)
+{
+    return QFileInfo::exists(fileOf(folder));
+}
+
 Result<void> saveWorkspaceDatabase(const QString &folder, const QString &database)
 {
-    if (QFileInfo::exists(fileOf(folder)))
+    if (hasWorkspaceDatabase(folder))
         return {};
     const QString name = SqlConnection::isAddress(database) ? SqlConnection::nameOf(database)
                                                             : QString(sqliteFileName);

@@ -46,7 +46,7 @@ def run_client(box, command, **environment):
         port = BrokerHost(box).port
     else:
         port = reserve_port()
-        box.serve(options=["--broker-port", str(port)])
+        box.serve_broker(port=port)
     result = subprocess.run(
         [*command, str(port)],
         env=os.environ | environment,

@@ -74,7 +74,7 @@ def two_channels_cannot_have_one_durable_subscription(box):
 @check
 def default_limits_discard_nothing(box):
     broker(box, "settings", "maxMemoryBytes=300k")
-    box.serve(options=["--broker-port", "0"])
+    box.serve_broker()
     client = Client(int(broker(box, "status")["url"].rpartition(":")[2]))
     box.callback(client.socket.close)
     broker(box, "send", "queue://q", "-", stdin=b"kept")
@@ -144,7 +144,7 @@ def administers_a_workspace_with_and_without_an_engine(box):
     broker(box, "save", "queue://orders", "maxTotalMsgBytes=1m")
     broker(box, "send", "queue://orders", "-", stdin="Müller, Anna".encode())
     expect(run(box, "broker", "offline")[0], 5)
-    box.serve(options=["--broker-port", "0"])
+    box.serve_broker()
     client = BlockingConnection(broker(box, "status")["url"], timeout=60)
     client.create_sender("orders").send(proton.Message("Smith, John", durable=True))
     client.close()
@@ -168,7 +168,7 @@ def administers_a_workspace_with_and_without_an_engine(box):
 
 @check
 def goes_offline_and_requires_a_login(box):
-    box.serve(options=["--broker-port", "0"])
+    box.serve_broker()
     url = broker(box, "status")["url"]
     broker(box, "offline")
     with socket.socket() as probe:

@@ -107,7 +107,7 @@ def documents_survive_an_outage_a_kill_and_a_backup(box):
         stdin=b'{"items": {"type": "string"}}',
     )
     expect(deliver(box, b'["1"]')["route"], "broker")
-    box.serve(options=["--broker-port", "0"])
+    box.serve_broker()
     lines(box, "document-types", "--save", "order", "--time-to-live", "3600")
     saved = lines(box, "document-types")[0]
     expect([saved["format"], saved["timeToLive"], saved["version"]], ["json", 3600, 1])
@@ -130,7 +130,7 @@ def documents_survive_an_outage_a_kill_and_a_backup(box):
     entry = lines(box, "publish-audit", "--status", "VALIDATION_ERROR")[0]
     expect(run(box, "publish-audit", "--show", str(entry["entry"])), (0, '["a", 2]'))
 
-    box.serve(options=["--broker-port", "0"])
+    box.serve_broker()
     client = BlockingConnection(lines(box, "broker", "status")[0]["url"], timeout=60)
     receiver = client.create_receiver("client.lab", credit=2)
     first, second = receiver.receive(), receiver.receive()
@@ -144,7 +144,7 @@ def kills_during_a_drain_lose_and_repeat_nothing(box):
     lines(box, "broker", "settings", "port=0")
     lines(box, "document-types", "--save", "order", "--format", "text")
     lines(box, "publish-connections", "--save", "local", "--batch-size", "2")
-    box.serve(options=["--broker-port", "0"])
+    box.serve_broker()
     lines(box, "broker", "offline")
     lines(box, "publish", "--type", "order", "--to", "lab", *box.files(texts))
     box.kill()
@@ -168,7 +168,7 @@ def kills_during_a_drain_lose_and_repeat_nothing(box):
         left.append(stored())
     assert left[1] > 0, "the engine was killed too late"
 
-    box.serve(options=["--broker-port", "0"])
+    box.serve_broker()
     until(lambda: stored() == 0, "the end of the drain")
     expect(delivered(box), texts)
 
@@ -176,7 +176,7 @@ def kills_during_a_drain_lose_and_repeat_nothing(box):
 @check
 def paused_destination_does_not_block_publishers(box):
     lines(box, "document-types", "--save", "order", "--format", "text")
-    box.serve(options=["--broker-port", "0"])
+    box.serve_broker()
     lines(box, "broker", "save", "queue://client.lab", "pause=PRODUCERS")
     expect(deliver(box, b"1")["route"], "outbound-store")
     lines(box, "broker", "resume", "queue://client.lab")
@@ -186,7 +186,7 @@ def paused_destination_does_not_block_publishers(box):
 @check
 def full_destination_uses_no_attempts(box):
     lines(box, "document-types", "--save", "order", "--format", "text")
-    box.serve(options=["--broker-port", "0"])
+    box.serve_broker()
     lines(box, "broker", "save", "queue://client.lab", "maxNumMsgs=1")
     lines(box, "publish", "--type", "order", "--to", "lab", *box.files("123"))
     until(
@@ -201,7 +201,7 @@ def full_destination_uses_no_attempts(box):
 
 @check
 def resubmits_parked_documents_in_order(box):
-    box.serve(options=["--broker-port", "0"])
+    box.serve_broker()
     lines(box, "broker", "save", "queue://client.lab", "maxTotalMsgBytes=1")
     lines(box, "broker", "offline")
     for name, texts in ("order", "123"), ("result", "45"):
@@ -212,7 +212,7 @@ def resubmits_parked_documents_in_order(box):
         database.execute(
             "UPDATE outbound_document SET attempts = 3"
         )  # Saves the pauses between them.
-    box.serve(options=["--broker-port", "0"])
+    box.serve_broker()
     until(
         lambda: len(lines(box, "publish-audit", "--status", "STATUS_TOO_MANY_TRIES")) == 5,
         "parked documents",

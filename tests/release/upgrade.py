@@ -115,6 +115,8 @@ def upgrade(box, end):
 
     use(box, new)
     box.serve(options=broker)
+    assert "opens no port" in box.json("broker", "status")[0]["problem"]
+    box.allow_anonymous()
     expect(raw_contents(box, "relay"), TEXTS)
     expect(box.engine.statistics("relay")["queued"], len(TEXTS))
     expect(len(failures(box)), len(TEXTS))

@@ -43,7 +43,7 @@ class Hospital:
         self.add_publisher(self.sender(0.1, Admissions()))
         # The share is small because the records of transfers are kept for at least a day.
         self.add_as4(self.sender(0.002, Admissions()))
-        box.serve(*map(self.write, self.channels), options=["--broker-port", "0"])
+        box.serve_broker(*map(self.write, self.channels))
 
     def sender(self, *arguments, **options):
         self.senders.append(Sender(*arguments, **options))

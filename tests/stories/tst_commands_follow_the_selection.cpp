@@ -214,7 +214,8 @@ private Q_SLOTS:
     {
         QVERIFY(waitForIdle() && !m_user->find("holdBanner"));
         const QTemporaryDir folder;
-        QVERIFY(await(engine().storage().backUp(folder.filePath(u"backup"_s))));
+        QVERIFY(
+            await(engine().storage().backUp(folder.filePath(u"backup"_s), BackupKey::Included)));
         const QString dataDir = engine().dataDir();
         m_user.reset();
         m_workspace->close();

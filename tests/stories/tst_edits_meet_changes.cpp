@@ -87,7 +87,7 @@ public:
     {
         const QTemporaryDir backup;
         const QString folder = engine().dataDir();
-        if (!await(engine().services().storage.backUp(backup.path())))
+        if (!await(engine().services().storage.backUp(backup.path(), BackupKey::Included)))
             return false;
         m_workspace.close();
         return QDir(folder).removeRecursively()

@@ -114,6 +114,19 @@ def plugins(**elements):
     return {parent.tag: parent}
 
 
+def with_choices(words):
+    """Adds the option that keeps everything, if a command must be told and `words` do not say."""
+    if words[0] == "backup":
+        options = "--with-key", "--without-key"
+    elif words[0] == "export":
+        options = "--with-secrets", "--without-secrets"
+    elif words[0] == "test" and "--input" in words:
+        options = "--keep-patient-data", "--deidentify"
+    else:
+        return words
+    return words if set(options) & set(words) else [*words, options[0]]
+
+
 class Sandbox(contextlib.ExitStack):
     """A temporary folder with a workspace. Stops the engine and the peers when it is closed."""
 
@@ -191,6 +204,16 @@ class Sandbox(contextlib.ExitStack):
         self.callback(self.engine.stop)
         return self.engine
 
+    def allow_anonymous(self):
+        """Lets the embedded broker open its port without a user."""
+        self.run("broker", "settings", "allowsAnonymous=true")
+
+    def serve_broker(self, *channels, port=0):
+        """Like serve(), with the embedded broker open to anonymous clients on `port`."""
+        engine = self.serve(*channels, options=["--broker-port", str(port)])
+        self.allow_anonymous()
+        return engine
+
     @contextlib.contextmanager
     def running(self, *channels, options=()):
         """Runs the engine for the duration of a with block."""
@@ -201,9 +224,9 @@ class Sandbox(contextlib.ExitStack):
             engine.stop()
 
     def command(self, *arguments):
-        """Returns the command line for a command on the workspace."""
+        """Returns the command line for a command on the workspace; see with_choices()."""
         words = [word if isinstance(word, bytes) else str(word) for word in arguments]
-        return [self.binary, *words, "--data-dir", self.data]
+        return [self.binary, *with_choices(words), "--data-dir", self.data]
 
     def run(self, *arguments, code=0, stdin=None, timeout=120, **options):
         """Runs a command with subprocess.run(). Raises RuntimeError unless it exits with `code`,

@@ -146,7 +146,7 @@ const ActionTable<BrokerCall> &brokerActions()
                            QString::fromUtf8(c.input).section(u'\n', 0, 0).remove(u'\r'));
          },
          "Saved the user %1"},
-        {"remove-user NAME", "Remove a user. Without any, loopback needs no login.", Nothing,
+        {"remove-user NAME", "Remove a user", Nothing,
          [](BrokerCall &c) { return c.call(&S::setUser, c.text(), std::nullopt); },
          "Removed the user %1"},
         {"save ADDRESS [NAME=VALUE...]", "Create or change a destination", Nothing,
@@ -220,6 +220,7 @@ void addBrokerCommands(CommandList &list)
         .footer(brokerActions().help()
                 + "\n\nADDRESS is queue://NAME or topic://NAME. TARGET is an ADDRESS or the "
                   "ID of a subscription.\n"
+                  "The port opens once there is a user, or with the setting allowsAnonymous=true.\n"
                   "With keep, messages move to the dead message queue, queue://mq.sys.dmq.")
         .example("broker status")
         .example("broker browse queue://orders");

@@ -6,6 +6,7 @@
 #include "app/cli/output/console.h"
 #include "app/cli/output/listing.h"
 #include "engine/authoring/export_file.h"
+#include "engine/authoring/export_secrets.h"
 #include "engine/base/literals.h"
 
 #include <QJsonArray>
@@ -111,6 +112,18 @@ QStringList exportWarnings(const CommandLine &line, const OpenedWorkspace &works
     return warnings;
 }
 
+Error secretsNeedChoice(const authoring::ExportSecrets &secrets)
+{
+    const QString without = secrets.inText.isEmpty()
+        ? u"Add --without-secrets to leave them out; OIE would try the placeholder __SECRET__ as a "
+          "password, which can lock an account"_s
+        : u"Before --without-secrets can leave them out, move those in scripts and requests to the "
+          "configuration map"_s;
+    return {ErrorCode::Invalid,
+            u"the export would hold passwords or other secrets (%1). Add --with-secrets to write "
+            "them in plain text. %2"_s.arg(secrets.summary().join(u"; "_s), without)};
+}
+
 Result<ExitCode> exportChannels(const CommandLine &line, EngineAccess &engine)
 {
     const Error unnamed{ErrorCode::Invalid,
@@ -124,7 +137,18 @@ Result<ExitCode> exportChannels(const CommandLine &line, EngineAccess &engine)
         return misused(unnamed);
     ASSIGN_OR_RETURN(const ExportedChannels exported, exportSelection(line, workspace));
     engine.flushEvents();
-    printOut(exported.xml.trimmed());
+    QByteArray xml = exported.xml;
+    if (!line.has(u"--with-secrets"_s)) {
+        ASSIGN_OR_RETURN(const auto secrets, authoring::findExportSecrets({xml}));
+        if (!secrets.isEmpty() && !line.has(u"--without-secrets"_s))
+            return misused(secretsNeedChoice(secrets));
+        ASSIGN_OR_RETURN(xml, authoring::withoutExportSecrets(xml));
+        if (!secrets.isEmpty()) {
+            printError(u"warning: left out %1. Enter them where you import the file, before you "
+                       "deploy"_s.arg(secrets.summary().join(u"; "_s)));
+        }
+    }
+    printOut(xml.trimmed());
     for (const QString &warning : exportWarnings(line, workspace, exported))
         printError(u"warning: "_s + warning);
     return ExitCode::Done;
@@ -178,13 +202,16 @@ void addChannelCommands(CommandList &list)
         .option("--channel", "NAME", "This channel")
         .option("--group", "NAME", "This group with its channels")
         .flag("--all", "All channels and configuration, as a backup that OIE restores")
+        .flag("--with-secrets", "Write passwords and the configuration map in plain text")
+        .flag("--without-secrets", "Leave them out. OIE would try the placeholder as a password.")
+        .exclusive("--with-secrets", "--without-secrets")
         .exclusive("--channel", "--group")
         .exclusive("--channel", "--all")
         .exclusive("--group", "--all")
         .folder()
         .ignoreFiles()
         .example("export --channel ADT > adt.xml")
-        .example("export --all > backup.xml");
+        .example("export --all --with-secrets > backup.xml");
     list.add(Topic::Hidden, "complete", complete,
              "Print the values of an option, for the completion in a shell",
              {" COMMAND OPTION", 2, 2})

@@ -34,6 +34,8 @@ public:
     /// `line` must outlive this object.
     explicit EngineAccess(const CommandLine &line) : m_line(line) {}
 
+    const CommandLine &line() const { return m_line; }
+
     /// Returns services that are valid until the next call. Fails like Engine::open(), with
     /// NotFound if there is no workspace, or if a required engine cannot be reached. An empty
     /// folder counts as a workspace for a command that writes. If `channelNames` is not empty, the

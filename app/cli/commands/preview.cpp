@@ -303,7 +303,7 @@ Result<ExitCode> preview(const CommandLine &line, EngineAccess &engine)
         for (size_t at = 0; at < output.messages.size(); ++at) {
             const QString &file = line.files[qsizetype(i)];
             if (!printsText(line))
-                printJsonLine(messageToJson(output.messages[at]));
+                printJsonLine(messageToJson(output.messages[at], printedCredentials(line)));
             else if (output.messages.size() == 1)
                 printPreviewText(file, output.messages[at]);
             else
@@ -342,6 +342,7 @@ void addPreviewCommands(CommandList &list)
         .flag("--reach-site", reachSiteHelp)
         .option("--timeout", "SECONDS", "The time limit of each script (default: 2)")
         .flag("--values", "Print the values of each line to standard error")
+        .flag("--include-credentials", "Do not mask headers such as Authorization")
         .flag("--variations", "Vary each HL7 v2 message, and print only the new problems")
         .exclusive("--variations", "--allow")
         .exclusive("--variations", "--record-calls")

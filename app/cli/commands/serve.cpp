@@ -292,7 +292,8 @@ void addServeCommands(CommandList &list)
                 "With --keep-going, be ready after this long at the latest; 60 by default")
         .option("--stop-timeout", "SECONDS",
                 "Halt the channels this long after a signal to stop; 45 by default")
-        .option("--broker-port", "N", "Start the embedded broker on this port; 0 selects one")
+        .option("--broker-port", "N",
+                "The port of the embedded broker, if it has a user; 0 selects one")
         .option("--max-frame-bytes", "N", "The size limit of a received frame")
         .flag("--standby", "Wait, and take over when the engine on the same database fails")
         .exclusive("--standby", "--deploy")

@@ -28,14 +28,49 @@ ExitCode printBackupReport(const CommandLine &line, const Result<BackupReport> &
     return ExitCode::Done;
 }
 
+BackupKey backupKeyOption(const CommandLine &line)
+{
+    if (line.has(u"--with-key"_s))
+        return BackupKey::Included;
+    return line.has(u"--without-key"_s) ? BackupKey::LeftOut : BackupKey::Unchosen;
+}
+
+Result<BackupKey> rememberedBackupKey(EngineAccess &engine)
+{
+    ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Read));
+    return awaitResult(services.storage.backupKey());
+}
+
+Result<void> rememberBackupKey(EngineAccess &engine, BackupKey key)
+{
+    ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Write));
+    return awaitResult(services.storage.setBackupKey(key));
+}
+
 Result<ExitCode> backup(const CommandLine &line, EngineAccess &engine)
 {
     const auto path = enginePath(line, line.files.front());
     if (!path)
         return misused(path.error());
+    const BackupKey given = backupKeyOption(line);
+    ASSIGN_OR_RETURN(const BackupKey remembered, rememberedBackupKey(engine));
+    const BackupKey key = given == BackupKey::Unchosen ? remembered : given;
+    if (key == BackupKey::Unchosen) {
+        return misused({ErrorCode::Invalid,
+                        u"choose once whether backups hold the workspace key. With --with-key, "
+                        "whoever has a backup can read everything in it. With --without-key, "
+                        "restoring needs the file that export-key writes"_s});
+    }
+    if (remembered == BackupKey::Unchosen || line.has(u"--remember"_s)) {
+        // A workspace that cannot be written is all the more in need of its backup.
+        if (const Result<void> saved = rememberBackupKey(engine, key); !saved)
+            printError(u"warning: the choice was not saved: "_s + saved.error().message,
+                       LogLevel::Warning);
+    }
+
     ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Read));
     const Result<BackupReport> report = resultWithProgress(
-        "Backing up", services.storage.backUp(QDir::cleanPath(*path)));
+        "Backing up", services.storage.backUp(QDir::cleanPath(*path), key));
     if (!report)
         return failed(report.error());
 
@@ -45,7 +80,7 @@ Result<ExitCode> backup(const CommandLine &line, EngineAccess &engine)
     printError(
         report->includesKey
             ? u"warning: the backup contains its key, which also reveals encrypted messages "
-              "and passwords. Move millrace.key out of it and keep that separately."_s
+              "and passwords"_s
             : u"warning: restoring the backup needs the workspace key, which it does not "
               "contain. Write that with \"millrace export-key FILE\" and keep it separately."_s,
         LogLevel::Warning);
@@ -207,8 +242,12 @@ void addStorageCommands(CommandList &list)
 {
     list.add(Topic::Storage, "backup", backup,
              "Back up the workspace and its messages to a new folder", {" FOLDER", 1, 1})
+        .flag("--with-key", "Include the workspace key. The first choice is remembered.")
+        .flag("--without-key", "Leave the key out; restoring then needs that of export-key")
+        .flag("--remember", "Make this choice for later backups too")
+        .exclusive("--with-key", "--without-key")
         .success("Wrote the backup")
-        .example("backup /backups/2026-11-30");
+        .example("backup --without-key /backups/2026-11-30");
     list.add(Topic::Storage, "restore", restore, "Create the workspace from a backup",
              {" FOLDER", 1, 1})
         .option("--database", "URL", "Restore into postgresql://user@host/name")

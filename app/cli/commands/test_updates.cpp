@@ -44,9 +44,32 @@ Result<ChannelTest> testToRecord(const CommandLine &line, const EngineServices &
     return test;
 }
 
-Result<ChannelTest> deidentifiedTest(const EngineServices &services, const ChannelTest &test)
+Result<Deidentified> deidentification(const CommandLine &line, const EngineServices &services,
+                                      const ChannelTest &test)
 {
-    ASSIGN_OR_RETURN(const Deidentified result, services.tests.deidentify({test}).result());
+    const Result<Deidentified> result = services.tests.deidentify({test}).result();
+    if (!result) {
+        return Error{
+            result.error().code,
+            u"nothing was recorded, because the input cannot be de-identified: %1\n  A test "
+            "can end up in git. To record the input as it is, add --keep-patient-data"_s.arg(
+                result.error().message)};
+    }
+    if (!result->unverified.isEmpty() && !line.has(u"--deidentify"_s)) {
+        return Error{
+            ErrorCode::Invalid,
+            u"nothing was recorded, because the free text in %1 may identify a patient, and "
+            "a test can end up in git\n  Add --deidentify to replace the other fields and keep "
+            "that text, or --keep-patient-data to record the input as it is"_s.arg(
+                result->unverified.join(u", "_s))};
+    }
+    return result;
+}
+
+Result<ChannelTest> deidentifiedTest(const CommandLine &line, const EngineServices &services,
+                                     const ChannelTest &test)
+{
+    ASSIGN_OR_RETURN(const Deidentified result, deidentification(line, services, test));
     QString text = result.replaced.isEmpty() ? u"nothing was replaced"_s
                                              : u"replaced %1"_s.arg(result.replaced.join(u", "_s));
     if (!result.unverified.isEmpty())
@@ -97,15 +120,17 @@ Result<ChannelTest> recordedTest(const CommandLine &line, const EngineServices &
     setup.recorded = line.has(u"--record-calls"_s) ? recordableEffects
                                                    : setup.allowed & recordableEffects;
     ASSIGN_OR_RETURN(ChannelTest test, testToRecord(line, services, setup.channel));
-    if (line.has(u"--deidentify"_s)) {
+    const bool isNewInput = line.has(u"--input"_s) && !line.has(u"--keep-patient-data"_s);
+    if (isNewInput || line.has(u"--deidentify"_s)) {
         if (setup.recorded) { // The peers know only the real patient.
+            RETURN_IF_ERROR(deidentification(line, services, test)); // Refuses before any call.
             ASSIGN_OR_RETURN(const TestRecording real,
                              services.tests.recordTest(setup, test).result());
             test.calls = real.calls;
             setup.allowed &= ~recordableEffects;
             setup.recorded = {};
         }
-        ASSIGN_OR_RETURN(test, deidentifiedTest(services, test));
+        ASSIGN_OR_RETURN(test, deidentifiedTest(line, services, test));
     }
 
     ASSIGN_OR_RETURN(const TestRecording recording,
@@ -129,11 +154,6 @@ Result<ChannelTest> recordedTest(const CommandLine &line, const EngineServices &
         printable(u"  The clock stands at %1, in the zone %2."_s.arg(test.clock, test.timeZone)));
     printAssumptions(recording.assumptions);
     addIgnoreRules(test, recording.proposedRules);
-    if (line.has(u"--input"_s) && !line.has(u"--deidentify"_s)) {
-        printError(u"a test is not pruned, and can be kept in git; add --deidentify for a message "
-                   "that is about a real patient"_s,
-                   LogLevel::Warning);
-    }
     return test;
 }
 

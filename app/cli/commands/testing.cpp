@@ -355,8 +355,8 @@ Result<ExitCode> runTests(const CommandLine &line, EngineAccess &engine)
         return misused(allowed.error());
     if (line.has(u"--record"_s))
         return recordTest(line, engine, *allowed);
-    for (const QString &option :
-         {u"--input"_s, u"--source-map"_s, u"--reply"_s, u"--deidentify"_s}) {
+    for (const QString &option : {u"--input"_s, u"--source-map"_s, u"--reply"_s, u"--deidentify"_s,
+                                  u"--keep-patient-data"_s}) {
         if (line.has(option))
             return misused({ErrorCode::Invalid, option + u" goes with --record"_s});
     }
@@ -489,7 +489,9 @@ void addTestingCommands(CommandList &list)
         .flag("--record-calls", recordCallsHelp)
         .flag("--reach-site", reachSiteHelp)
         .exclusive("--record-calls", "--channel-file")
-        .flag("--deidentify", "With --record: replace what identifies a patient in HL7 v2")
+        .flag("--deidentify", "With --record: also de-identify an old test, or one with free text")
+        .flag("--keep-patient-data", "With --record: do not de-identify the new test")
+        .exclusive("--deidentify", "--keep-patient-data")
         .exclusive("--record", "--accept")
         .exclusive("--record", "--watch")
         .exclusive("--record", "--only")

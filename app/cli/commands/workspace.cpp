@@ -90,7 +90,7 @@ Result<void> printMessage(const EngineAccess &engine, const EngineServices &serv
     const MessageId id = match.messageId;
     ASSIGN_OR_RETURN(const auto message, services.messages.loadMessage(channel, id).result());
     engine.flushEvents(); // A closed pipe ends the process, so record the access first.
-    QJsonObject json = messageToJson(message);
+    QJsonObject json = messageToJson(message, printedCredentials(engine.line()));
     applySearchedOutcome(match, json);
     if (!channelName.isEmpty()) {
         json.insert(u"channel"_s, channelName);
@@ -408,6 +408,8 @@ void addWorkspaceCommands(CommandList &list)
         .flag("--warnings", "Only messages that have an open warning")
         .flag("--csv", "Print one row for each message, newest first, without masking")
         .option("--column", "FIELD", "With --csv, add a field such as ORC-2 (repeatable)")
+        .flag("--include-credentials", "Do not mask headers such as Authorization")
+        .exclusive("--include-credentials", "--csv")
         .exclusive("--id", "--csv")
         .exclusive("--id", "--warnings")
         .exclusive("--id", "--since")

@@ -110,7 +110,10 @@ struct Settings
     /// The names that can log in, in ascending order. BrokerService::setUser() changes them.
     QStringList users = {};
     Limits limits = {};
+    bool allowsAnonymous = false; ///< Opens the port to anyone, as long as there are no `users`.
 
+    /// Returns whether other programs can connect. The workspace's channels need no port.
+    bool opensPort() const { return allowsAnonymous || !users.isEmpty(); }
     bool operator==(const Settings &) const = default;
 };
 

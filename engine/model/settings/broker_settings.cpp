@@ -39,6 +39,7 @@ void visitSettings(Settings &s, Visitor &visitor)
     visitor.text(u"host"_s, s.host);
     visitor.number(u"port"_s, s.port, 0, 65535);
     visitor.text(u"certificate"_s, s.certificate);
+    visitor.choice(u"allowsAnonymous"_s, s.allowsAnonymous, flag);
     visitor.number(u"maxMessages"_s, limits.maxMessages, unlimited, largestSetting);
     visitor.number(u"maxBytes"_s, limits.maxBytes, unlimited, largestSetting);
     visitor.number(u"maxMessageBytes"_s, limits.maxMessageBytes, 1, 255 << 20);

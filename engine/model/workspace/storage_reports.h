@@ -9,6 +9,9 @@
 
 namespace millrace {
 
+/// Whether a backup holds the workspace key, without which it cannot be restored.
+enum class BackupKey { Unchosen, Included, LeftOut };
+
 /// Describes a backup that was written or restored.
 struct BackupReport
 {

@@ -26,6 +26,13 @@ const QString brokerUserCategory = u"broker.user"_s;
 const QString brokerStateCategory = u"broker.state"_s;
 const QString brokerOnlineName = u"online"_s;
 const QString brokerPortName = u"port"_s; // Set if it overrides the setting.
+// Set if the user knows whether the settings open a port.
+const QString brokerAccessKnownName = u"accessKnown"_s;
+
+StoredSetting brokerAccessIsKnown()
+{
+    return {brokerStateCategory, brokerAccessKnownName, u"true"_s};
+}
 
 // Returns the salt and a PBKDF2 hash (RFC 8018), or an empty string on failure. The settings are
 // encrypted too, so the iterations need not be so many that they slow down reconnecting clients.
@@ -65,8 +72,13 @@ Result<void> EmbeddedBroker::restore()
     ASSIGN_OR_RETURN(const auto recorded, m_store.configuration().settings(brokerStateCategory));
     if (!recorded.contains(brokerOnlineName))
         return {};
-    const auto port = recorded.find(brokerPortName);
-    return goOnline(port == recorded.end() ? std::nullopt : std::optional(port->second.toInt()));
+    RETURN_IF_ERROR(m_hold.check());
+
+    const std::lock_guard lock(m_mutex);
+    m_expectsPort = !recorded.contains(brokerAccessKnownName);
+    if (const auto port = recorded.find(brokerPortName); port != recorded.end())
+        m_port = port->second.toInt();
+    return startListening();
 }
 
 StoredSettings EmbeddedBroker::resetChanges()
@@ -85,7 +97,10 @@ void EmbeddedBroker::setState(broker::State state)
     if (state == broker::State::Online) {
         const auto port = m_port ? std::optional(QString::number(*m_port)) : std::nullopt;
         changes = {{brokerStateCategory, brokerOnlineName, u"true"_s},
-                   {brokerStateCategory, brokerPortName, port}};
+                   {brokerStateCategory, brokerPortName, port},
+                   brokerAccessIsKnown()};
+        if (m_expectsPort)
+            changes.back().value.reset();
     }
     // A full disk must not keep consumers from emptying the queues.
     if (const Result<void> saved = m_store.configuration().saveSettings(changes); !saved)
@@ -169,9 +184,27 @@ Result<broker::ListenOptions> EmbeddedBroker::listenOptions(const broker::Settin
     return options;
 }
 
+void EmbeddedBroker::serveWithoutPort()
+{
+    m_server->goOnline();
+    m_url.clear();
+    m_problem.clear();
+    if (!m_expectsPort)
+        return;
+    m_problem = u"The broker opens no port, because it has no user. If other programs use it, add "
+                "a user or allow anonymous clients. Otherwise keep the port closed in its "
+                "settings, or with \"millrace broker settings allowsAnonymous=false\"."_s;
+    Log::warning("broker", m_problem);
+}
+
 // A failure leaves no port open, since the old one may lack the protection that was asked for.
 Result<void> EmbeddedBroker::listen(const broker::Settings &settings)
 {
+    if (!settings.opensPort()) {
+        serveWithoutPort();
+        return {};
+    }
+
     const Result<broker::ListenOptions> options = listenOptions(settings);
     const Result<SocketAddress> address = options ? m_server->listen(*options) : options.error();
     m_url.clear();
@@ -222,14 +255,21 @@ Result<void> EmbeddedBroker::goOnline(std::optional<int> port)
         return Error{ErrorCode::Invalid, u"port takes a number from 0 to 65535"_s};
     if (!m_url.isEmpty() && !port)
         return {};
-    const Result<void> loaded = load();
-    const Result<broker::Settings> saved = loaded ? settings() : loaded.error();
-    if (!saved)
-        return saved.error();
-    if (port)
+    if (port) {
         m_port = port;
+        m_expectsPort = true;
+    }
+    return startListening();
+}
+
+Result<void> EmbeddedBroker::startListening()
+{
+    RETURN_IF_ERROR(load());
+    ASSIGN_OR_RETURN(const broker::Settings saved, settings());
+    if (saved.opensPort())
+        m_expectsPort = false;
     setState(broker::State::Online);
-    return listen(*saved);
+    return listen(saved);
 }
 
 Result<void> EmbeddedBroker::goOffline()
@@ -265,12 +305,15 @@ Result<void> EmbeddedBroker::setSettings(const broker::Settings &changed)
     if (!after)
         return after.error();
     RETURN_IF_ERROR(listenOptions(*after));
-    StoredSettings stored;
+    StoredSettings stored{brokerAccessIsKnown()};
     for (auto value = values.begin(); value != values.end(); ++value)
         stored.push_back({brokerCategory, value.key(), *value});
     if (after->port != before->port)
         stored.push_back({brokerStateCategory, brokerPortName, std::nullopt});
     RETURN_IF_ERROR(m_store.configuration().saveSettings(stored));
+    m_expectsPort = false;
+    if (!after->opensPort())
+        m_problem.clear();
     if (after->port != before->port)
         m_port.reset();
     if (m_server)
@@ -279,7 +322,9 @@ Result<void> EmbeddedBroker::setSettings(const broker::Settings &changed)
         });
     const bool hasMoved = after->host != before->host || after->port != before->port
         || after->certificate != before->certificate;
-    if (m_state != broker::State::Online || !hasMoved)
+    const bool changesPort = after->opensPort() != before->opensPort()
+        || (after->opensPort() && hasMoved);
+    if (m_state != broker::State::Online || !changesPort)
         return {};
 
     m_server->goOffline(); // Clients must not stay connected under the old rules.
@@ -303,9 +348,15 @@ Result<void> EmbeddedBroker::setUser(const QString &name, const std::optional<QS
         hash = brokerPasswordHash(*password, QUuid::createUuid().toString(QUuid::Id128));
     if (hash && hash->isEmpty())
         return Error{ErrorCode::Io, u"The password could not be hashed"_s};
-    RETURN_IF_ERROR(m_store.configuration().saveSettings({{brokerUserCategory, name, hash}}));
-    if (!password && saved->users.size() == 1)
-        Log::warning("broker", u"The last user was removed: on loopback, no login is needed now"_s);
+    RETURN_IF_ERROR(m_store.configuration().saveSettings(
+        {{brokerUserCategory, name, hash}, brokerAccessIsKnown()}));
+    m_expectsPort = false;
+    if (!password && saved->users.size() == 1) {
+        Log::warning("broker",
+                     saved->allowsAnonymous
+                         ? u"The last user was removed: on loopback, no login is needed now"_s
+                         : u"The last user was removed, so the broker opens no port"_s);
+    }
     const bool onlyAdds = password && !saved->users.isEmpty() && !saved->users.contains(name);
     if (m_state != broker::State::Online || onlyAdds)
         return {};

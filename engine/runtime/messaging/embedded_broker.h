@@ -61,6 +61,8 @@ private:
     Result<void> load();
     void setState(broker::State state);
     void postRequiredTopics();
+    Result<void> startListening();
+    void serveWithoutPort();
     Result<void> listen(const broker::Settings &settings);
     Result<broker::ListenOptions> listenOptions(const broker::Settings &settings) const;
 
@@ -74,6 +76,9 @@ private:
     broker::State m_state = broker::State::Stopped;
     bool m_recordsState = false;
     std::optional<int> m_port; ///< Overrides the setting.
+    /// Whether clients may be counting on a port that the settings do not open: one was asked for,
+    /// or was open in the last run. That is a problem until the user saves a user or the settings.
+    bool m_expectsPort = false;
     QString m_url;
     QString m_problem;
     std::unique_ptr<broker::Server> m_server;

@@ -626,10 +626,12 @@ class RemoteStorageService final : public StorageService, private Proxy
 public:
     explicit RemoteStorageService(const Backend &backend) : Proxy(backend, "storage") {}
 
-    QFuture<Result<BackupReport>> backUp(const QString &folder) override
+    QFuture<Result<BackupReport>> backUp(const QString &folder, BackupKey key) override
     {
-        return call(__func__, folder);
+        return call(__func__, folder, key);
     }
+    QFuture<Result<BackupKey>> backupKey() override { return call(__func__); }
+    QFuture<Result<void>> setBackupKey(BackupKey key) override { return call(__func__, key); }
     QFuture<Result<BackupReport>> restore(const QString &backup, const QString &folder) override
     {
         return call(__func__, backup, folder);

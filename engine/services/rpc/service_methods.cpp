@@ -313,6 +313,8 @@ Methods serviceMethods(const EngineServices &services)
 
     const Table storage{methods, services.storage, u"storage."_s};
     storage.add("backUp", &StorageService::backUp);
+    storage.add("backupKey", &StorageService::backupKey);
+    storage.add("setBackupKey", &StorageService::setBackupKey);
     storage.add("restore", &StorageService::restore);
     storage.add("check", &StorageService::check);
     storage.add("keyFile", &StorageService::keyFile);

@@ -348,6 +348,7 @@ ENUM(EndpointRule::Behavior, Accepts, Refuses, IsDown);
 ENUM(EnvironmentVariable::Origin, None, Process, Workspace);
 ENUM(EndpointHandling, Real, Unmapped, Local, Idle, Simulated, Redirected);
 ENUM(EndpointUser::Kind, Connector, Script, Alerts, Publisher, As4);
+ENUM(BackupKey, Unchosen, Included, LeftOut);
 ENUM(WaitingMessages, Undecided, Send);
 ENUM(ServerReprocessing::Outcome, Delivered, Skipped, Waiting, Failed);
 
@@ -643,7 +644,7 @@ STRUCT(broker::Status, state, time, url, problem, destinations, subscriptions, c
 STRUCT(broker::Limits, maxMessages, maxBytes, maxMessageBytes, maxMemoryBytes,
        maxSendsPerTransaction, maxAcknowledgementsPerTransaction, truncatesDeadMessages,
        logsDeadMessages);
-STRUCT(broker::Settings, host, port, certificate, users, limits);
+STRUCT(broker::Settings, host, port, certificate, users, limits, allowsAnonymous);
 STRUCT(AmqpHeader, isDurable, priority, timeToLive, deliveryCount, isFirstAcquirer);
 STRUCT(AmqpMessage, header, annotations, messageId, correlationId, to, subject, replyTo,
        contentType, groupId, creationTime, absoluteExpiryTime, properties, bodyKind, body);

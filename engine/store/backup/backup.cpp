@@ -230,13 +230,14 @@ Result<qint64> copyMigrated(const QString &from, const QString &to, const Secret
     return copyDatabase(copy, to, proceed);
 }
 
-Result<void> copyKeyFiles(const QDir &from, const QDir &to)
+Result<void> copyKeyFiles(const QDir &from, const QDir &to, BackupKey key)
 {
     for (const QLatin1String name :
          {KeyLocation::defaultFileName, KeyLocation::keyringMarkerName, hostKeysName}) {
         QFile file(from.filePath(name));
         const bool isKeptElsewhere = name != hostKeysName && !file.symLinkTarget().isEmpty();
-        if (!file.exists() || isKeptElsewhere)
+        const bool isLeftOut = name == KeyLocation::defaultFileName && key != BackupKey::Included;
+        if (!file.exists() || isKeptElsewhere || isLeftOut)
             continue;
         if (!file.open(QIODevice::ReadOnly))
             return Error{ErrorCode::Io, u"%1: %2"_s.arg(file.fileName(), file.errorString())};
@@ -306,7 +307,7 @@ Result<void> verifyBackup(const QDir &backup)
 }
 
 // Locks the empty folder `to`, copies the key files and calls `fill`, which counts the messages.
-Result<BackupReport> fillEmptyFolder(const QDir &from, const QDir &to,
+Result<BackupReport> fillEmptyFolder(const QDir &from, const QDir &to, BackupKey key,
                                      const std::function<Result<qint64>()> &fill)
 {
     if (!to.isEmpty())
@@ -316,7 +317,7 @@ Result<BackupReport> fillEmptyFolder(const QDir &from, const QDir &to,
     const auto lock = FolderLock::take(to.path());
     if (!lock)
         return lock.error();
-    const Result<void> keys = copyKeyFiles(from, to);
+    const Result<void> keys = copyKeyFiles(from, to, key);
     const Result<qint64> messages = keys ? fill() : Result<qint64>(keys.error());
     if (messages)
         return BackupReport{*messages, to.exists(KeyLocation::defaultFileName)};
@@ -330,14 +331,15 @@ Result<BackupReport> fillEmptyFolder(const QDir &from, const QDir &to,
 } // namespace
 
 Result<BackupReport> writeBackup(const QString &workspace, const QString &database,
-                                 const QString &backup, const CancellationCheck &proceed)
+                                 const QString &backup, const CancellationCheck &proceed,
+                                 BackupKey key)
 {
     const QDir folder(backup);
-    auto report = fillEmptyFolder(QDir(workspace), folder, [&]() -> Result<qint64> {
+    auto report = fillEmptyFolder(QDir(workspace), folder, key, [&]() -> Result<qint64> {
         // Taken first, so that all files that the snapshot refers to are still there.
         ASSIGN_OR_RETURN(std::shared_ptr<void> lock, lockSpool(QDir(workspace), proceed));
         // A key rotation may have held the lock since the key was copied.
-        RETURN_IF_ERROR(copyKeyFiles(QDir(workspace), folder));
+        RETURN_IF_ERROR(copyKeyFiles(QDir(workspace), folder, key));
         const Result<qint64> messages = copyDatabaseToFile(
             snapshotDatabase, database, folder.filePath(backupFileName), proceed);
         if (!messages)
@@ -372,7 +374,7 @@ Result<BackupReport> restoreBackup(
     if (findKey || isMigratedNow)
         RETURN_IF_ERROR(key);
 
-    return fillEmptyFolder(folder, QDir(workspace), [&]() -> Result<qint64> {
+    return fillEmptyFolder(folder, QDir(workspace), BackupKey::Included, [&]() -> Result<qint64> {
         ASSIGN_OR_RETURN(const QString target, workspaceDatabase(workspace, database));
         // Recorded first, so that an interrupted restore is reported as a missing database.
         RETURN_IF_ERROR(saveWorkspaceDatabase(workspace, target));

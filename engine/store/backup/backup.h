@@ -17,8 +17,10 @@ namespace millrace {
 
 /// Copies a snapshot of `database`, which belongs to the folder `workspace`, to the folder
 /// `backup`. The snapshot has everything committed before the call. Writers are not blocked.
+/// With Included, it copies the key file if `workspace` has one.
 Result<BackupReport> writeBackup(const QString &workspace, const QString &database,
-                                 const QString &backup, const CancellationCheck &proceed);
+                                 const QString &backup, const CancellationCheck &proceed,
+                                 BackupKey key = BackupKey::Included);
 
 /// Verifies the folder `backup` and creates a workspace from it. `database` is the URI of an empty
 /// PostgreSQL database, or empty for SQLite. The workspace is held; see RestoreHold. If `findKey`

@@ -18,7 +18,6 @@ millrace_add_module(millrace_workspace_files COLD
         mirth_sync_layout.cpp
         mirth_sync_writer.cpp
         project_folder.cpp
-        script_secrets.cpp
         type_definitions.cpp
         workspace_files.cpp
 )

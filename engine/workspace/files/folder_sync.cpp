@@ -5,13 +5,13 @@
 #include "engine/base/log.h"
 #include "engine/channel_xml/combined_edits.h"
 #include "engine/channel_xml/document_parts.h"
+#include "engine/channel_xml/script_secrets.h"
 #include "engine/channel_xml/secrets.h"
 #include "engine/channel_xml/xml_edits.h"
 #include "engine/channel_xml/xml_tree.h"
 #include "engine/model/event_bus/event_bus.h"
 #include "engine/workspace/event_log.h"
 #include "engine/workspace/files/lookup_items.h"
-#include "engine/workspace/files/script_secrets.h"
 
 #include <QCryptographicHash>
 #include <QJsonArray>

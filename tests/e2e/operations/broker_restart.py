@@ -18,7 +18,7 @@ def is_listening(port):
 
 def set_port(w):
     port = reserve_port()
-    w.run("broker", "settings", f"port={port}")
+    w.run("broker", "settings", f"port={port}", "allowsAnonymous=true")
     return port
 
 
@@ -40,7 +40,7 @@ def it_is_online_until_it_is_taken_offline(w):
 @check
 def the_port_of_the_option_lasts_until_the_setting_changes(w):
     first = reserve_port()
-    w.serve(options=["--broker-port", str(first)])
+    w.serve_broker(port=first)
     with w.running():
         assert is_listening(first)
 
@@ -66,7 +66,7 @@ def a_start_on_first_use_counts_only_in_a_running_engine(w):
 @check
 def a_port_in_use_is_reported_and_tried_again(w):
     port = reserve_port()
-    w.serve(options=["--broker-port", str(port)]).stop()
+    w.serve_broker(port=port).stop()
     with socket.create_server(("127.0.0.1", port)), w.running():
         assert "cannot listen again" in (w.data / "serve.log").read_text()
     w.serve()

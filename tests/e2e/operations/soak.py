@@ -395,7 +395,7 @@ def failing_peers(box):
         "as4": As4Route(box),
     }
     channels = [channel for route in routes.values() for channel in route.channels]
-    box.serve(box.channel("ballast"), *channels, options=["--broker-port", "0"])
+    box.serve_broker(box.channel("ballast"), *channels)
     fill_page_cache(box)
     windows = []
     for number in range(box.options.windows):

@@ -23,6 +23,7 @@ millrace_add_module(millrace_ui_core AUTOMOC COLD
         page.cpp
         save_bar.cpp
         script_target.cpp
+        secrets_question.cpp
         source_map_editor.cpp
         state_model.cpp
         undelivered_feed.cpp

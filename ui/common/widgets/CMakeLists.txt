@@ -29,6 +29,7 @@ millrace_add_module(millrace_ui_widgets AUTOMOC COLD
         mask_switch.cpp
         message_bar.cpp
         notice_area.cpp
+        open_question.cpp
         pane_header.cpp
         popups.cpp
         revision_text.cpp

@@ -10,6 +10,7 @@
 #include "ui/common/core/channel_list.h"
 #include "ui/common/core/export_notice.h"
 #include "ui/common/core/message_text.h"
+#include "ui/common/core/secrets_question.h"
 #include "ui/common/core/write_file.h"
 #include "ui/common/document/channel_documents.h"
 #include "ui/common/document/channel_edits.h"
@@ -367,14 +368,15 @@ void ChannelPage::exportConnector(const QString &fileName)
     PropertyTree document = m_document->tree();
     PropertyTree &element = *connectorElement(document, connector->metaDataId);
     element.name = "connector";
-    if (const QString problem = writeFile(fileName, authoring::exportFileOf(element));
-        !problem.isEmpty()) {
-        m_bar->show(MessageBar::Kind::Error, tr("The connector was not exported."), problem);
-        return;
-    }
-    showExported(m_bar, m_configurationService, {writeProperties(element)},
-                 tr("Exported the connector"),
-                 tr("to %1.").arg(QDir::toNativeSeparators(fileName)));
+    chooseSecrets(
+        this, authoring::exportFileOf(element), [this, fileName](const Result<QByteArray> &xml) {
+            const QString problem = xml ? writeFile(fileName, *xml) : xml.error().message;
+            if (!problem.isEmpty())
+                return m_bar->show(MessageBar::Kind::Error, tr("The connector was not exported."),
+                                   problem);
+            showExported(m_bar, m_configurationService, {*xml}, tr("Exported the connector"),
+                         tr("to %1.").arg(QDir::toNativeSeparators(fileName)));
+        });
 }
 
 void ChannelPage::importConnector(const QString &fileName)

@@ -12,6 +12,7 @@
 #include "ui/common/core/export_notice.h"
 #include "ui/common/core/history_target.h"
 #include "ui/common/core/save_bar.h"
+#include "ui/common/core/secrets_question.h"
 #include "ui/common/core/write_file.h"
 #include "ui/common/diff/file_differences.h"
 #include "ui/common/diff/import_review_dialog.h"
@@ -559,7 +560,10 @@ void CodeTemplatesPage::exportTo(const QString &path)
 {
     const auto write = [this, path, id = currentLibraryId()] {
         whenReady(this, m_configurationService.exportCodeTemplateLibrary(id),
-                  [this, path](const Result<QByteArray> &xml) { writeExport(path, xml); });
+                  [this, path](const Result<QByteArray> &xml) {
+                      chooseSecrets(this, xml,
+                                    std::bind_front(&CodeTemplatesPage::writeExport, this, path));
+                  });
     };
     whenSaved(tr("There are unsaved edits."), tr("Save and export"), [this, write] {
         if (m_folder)

@@ -9,6 +9,7 @@
 #include "engine/authoring/mapping/template_items.h"
 #include "engine/base/literals.h"
 #include "ui/common/core/message_text.h"
+#include "ui/common/core/secrets_question.h"
 #include "ui/common/core/write_file.h"
 #include "ui/common/document/step_text.h"
 #include "ui/common/theme/fonts.h"
@@ -1071,12 +1072,14 @@ void StepListPane::exportFile(const QString &fileName)
     PropertyTree element = holder ? *holder : PropertyTree();
     // Also for response transformers.
     element.name = m_list.part == StepPart::Filter ? "filter" : "transformer";
-    if (const QString problem = writeFile(fileName, authoring::exportFileOf(element));
-        !problem.isEmpty())
-        m_notice->show(MessageBar::Kind::Error, tr("Not exported."), problem);
-    else
-        m_notice->show(MessageBar::Kind::Good,
-                       tr("Exported to %1.").arg(QFileInfo(fileName).fileName()));
+    chooseSecrets(
+        this, authoring::exportFileOf(element), [this, fileName](const Result<QByteArray> &xml) {
+            const QString problem = xml ? writeFile(fileName, *xml) : xml.error().message;
+            if (!problem.isEmpty())
+                return m_notice->show(MessageBar::Kind::Error, tr("Not exported."), problem);
+            m_notice->show(MessageBar::Kind::Good,
+                           tr("Exported to %1.").arg(QFileInfo(fileName).fileName()));
+        });
 }
 
 void StepListPane::chooseImport()

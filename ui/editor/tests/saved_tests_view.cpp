@@ -134,10 +134,13 @@ void SavedTestsView::addCommands()
     connect(m_stop, &QAction::triggered, this, &SavedTestsView::stop);
     connect(m_new, &QAction::triggered, this, [this] {
         const ChannelId channel = currentKey().first;
-        const auto [test, message] = m_shownSample ? m_shownSample(channel) : TestOrigin();
+        const auto [test, message, isCopyOfStored] = m_shownSample ? m_shownSample(channel)
+                                                                   : TestOrigin();
         TestDialog *dialog = edit(channel, test);
         if (message > 0)
             dialog->loadMessage(message);
+        else if (isCopyOfStored)
+            dialog->startDeidentified();
     });
     connect(m_edit, &QAction::triggered, this,
             [this] { edit(currentKey().first, currentEntry()->test); });

@@ -4,6 +4,7 @@
 #include "engine/base/when_ready.h"
 #include "ui/common/theme/fonts.h"
 #include "ui/common/viewer/patient_mask.h"
+#include "ui/common/widgets/open_question.h"
 #include "ui/editor/tests/content_edit.h"
 #include "ui/editor/tests/recorded_calls_dialog.h"
 #include "ui/editor/tests/replies_form.h"
@@ -15,6 +16,7 @@
 #include <QJsonDocument>
 #include <QLabel>
 #include <QLineEdit>
+#include <QPointer>
 #include <QPushButton>
 #include <QSplitter>
 #include <QTabBar>
@@ -99,7 +101,11 @@ TestDialog::TestDialog(TestService &service, PreviewSetup setup, const TestDraft
     for (const QLineEdit *edit : {m_clock, m_timeZone})
         connect(edit, &QLineEdit::textEdited, this, &TestDialog::invalidate);
     connect(m_replies, &RepliesForm::edited, this, &TestDialog::invalidate);
-    connect(m_deidentify, &QCheckBox::clicked, this, &TestDialog::setDeidentified);
+    connect(m_deidentify, &QCheckBox::clicked, this, [this](bool isOn) {
+        if (m_identified) // The user takes the de-identification back.
+            m_patientData = PatientData::Chosen;
+        setDeidentified(isOn);
+    });
     connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     showDraft();
@@ -204,8 +210,15 @@ void TestDialog::loadMessage(MessageId messageId)
                   const TestDraft before = std::exchange(m_draft, *draft);
                   m_draft.test.replies = before.test.replies;
                   showDraft();
-                  record({});
+                  startDeidentified();
               });
+}
+
+void TestDialog::startDeidentified()
+{
+    m_patientData = PatientData::Unchosen;
+    m_deidentify->setChecked(true);
+    setDeidentified(true);
 }
 
 // The user must be able to read what de-identification has left.
@@ -287,30 +300,34 @@ void TestDialog::setDeidentified(bool isOn)
         return record({});
     }
 
+    const QPointer<QWidget> focus = focusWidget();
     setEnabled(false); // An edit would be lost, or saved as it is.
-    whenReady(this, m_service.deidentify(m_draft), [this](const Result<Deidentified> &result) {
-        setEnabled(true);
-        m_deidentify->setFocus();
-        if (result) {
-            m_identified = std::exchange(m_draft, result->draft);
-            showDraft();
-            QString text = tr(
-                "Other names and places are not found, so read the input, the replies, "
-                "the calls and the maps, and correct them.");
-            if (!result->unverified.isEmpty())
-                text += u' ' + tr("Free text: %1.").arg(result->unverified.join(u", "_s));
-            m_notice->show(MessageBar::Kind::Warning,
-                           result->replaced.isEmpty()
-                               ? tr("Nothing was replaced.")
-                               : tr("Replaced: %1.").arg(result->replaced.join(u", "_s)),
-                           text);
-        } else {
-            m_deidentify->setChecked(false);
-            m_notice->show(MessageBar::Kind::Error, tr("The message was not de-identified."),
-                           result.error().message);
-        }
-        record({});
-    });
+    whenReady(
+        this, m_service.deidentify(m_draft), [this, focus](const Result<Deidentified> &result) {
+            setEnabled(true);
+            if (focus)
+                focus->setFocus();
+            if (result) {
+                m_freeText = result->unverified;
+                m_identified = std::exchange(m_draft, result->draft);
+                showDraft();
+                QString text = tr(
+                    "Other names and places are not found, so read the input, the replies, "
+                    "the calls and the maps, and correct them.");
+                if (!result->unverified.isEmpty())
+                    text += u' ' + tr("Free text: %1.").arg(result->unverified.join(u", "_s));
+                m_notice->show(MessageBar::Kind::Warning,
+                               result->replaced.isEmpty()
+                                   ? tr("Nothing was replaced.")
+                                   : tr("Replaced: %1.").arg(result->replaced.join(u", "_s)),
+                               text);
+            } else {
+                m_deidentify->setChecked(false);
+                m_notice->show(MessageBar::Kind::Error, tr("The message was not de-identified."),
+                               result.error().message);
+            }
+            record({});
+        });
 }
 
 void TestDialog::invalidate()
@@ -396,10 +413,32 @@ QString TestDialog::assumptionsText(const QStringList &assumptions) const
     return lines.join(u'\n');
 }
 
+void TestDialog::askAboutPatientData()
+{
+    const QString remains = m_identified
+        ? tr("The free text in %1 was not de-identified.").arg(m_freeText.join(u", "_s))
+        : tr("This stored message was not de-identified.");
+    const auto save = [this] {
+        m_patientData = PatientData::Chosen;
+        accept();
+    };
+    askOpenQuestion(this,
+                    {.objectName = u"patientDataQuestion"_s,
+                     .title = tr("Save with patient data?"),
+                     .text = remains + u' '
+                         + tr("A test is kept until you delete it, and can end up in git. Cancel "
+                              "to read and correct it."),
+                     .answers = {{u"keepPatientData"_s, tr("Save as it is"), save}}});
+}
+
 void TestDialog::accept()
 {
     if (!m_save->isEnabled() || !takeEdits())
         return;
+    const bool mayIdentify = !m_identified || !m_freeText.isEmpty();
+    if (m_patientData == PatientData::Unchosen && mayIdentify)
+        return askAboutPatientData();
+
     m_save->setEnabled(false);
     whenReady(this, m_service.saveTest(m_setup.channel.id, m_draft.test, m_original),
               [this, ticket = m_latest.current()](const Result<QString> &folder) {

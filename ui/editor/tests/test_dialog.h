@@ -33,7 +33,11 @@ public:
     ~TestDialog() override;
 
     /// Loads a stored message of the channel in place of the draft, whose replies are kept.
+    /// It starts de-identified.
     void loadMessage(MessageId messageId);
+    /// De-identifies the draft, which comes from a stored message. If that fails or leaves free
+    /// text, saving asks first.
+    void startDeidentified();
     /// Runs the channel for new expected results.
     void record(RunPermission permission);
     /// Saves the test, and closes the dialog if that succeeds.
@@ -44,6 +48,9 @@ Q_SIGNALS:
     void saved(const QString &folder);
 
 private:
+    /// Unchosen if the draft is from a stored message, and the user has not decided to keep it.
+    enum class PatientData { Chosen, Unchosen };
+
     QWidget *makeInputs();
     QWidget *makeMapsAndClock();
     QWidget *makeResults();
@@ -53,6 +60,7 @@ private:
     void showPrivacyNotice();
     Result<void> takeEdits();
     void setDeidentified(bool isOn);
+    void askAboutPatientData();
     void invalidate();
     void showRecording(const Result<TestRecording> &recording, RunPermission permission);
 
@@ -62,6 +70,8 @@ private:
     TestDraft m_draft;
     Original<ChannelTest> m_original;
     std::optional<TestDraft> m_identified; ///< What m_draft was before it was de-identified.
+    QStringList m_freeText; ///< The fields that de-identification has left.
+    PatientData m_patientData = PatientData::Chosen;
     QStringList m_proposed; ///< Each rule is proposed only once.
     QFuture<Result<TestRecording>> m_recording;
     LatestRequest m_latest; ///< Tells answers about an earlier state from current ones.

@@ -69,8 +69,8 @@ void BrokerPage::showState()
     const bool isOffline = status.state == broker::State::Offline;
     m_state->setText(isOnline ? tr("Online") : isOffline ? tr("Offline") : tr("Stopped"));
     m_state->setColorToken(isOnline ? Token::Good : isOffline ? Token::Warning : Token::Text2);
-    m_url->setText(status.url);
-    m_url->setVisible(!status.url.isEmpty());
+    m_url->setText(status.url.isEmpty() ? tr("for this workspace only") : status.url);
+    m_url->setVisible(isOnline);
     m_switch->setText(isOnline ? tr("Take offline") : tr("Put online"));
     m_switch->setIcon(icon(isOnline ? u"stop"_s : u"start"_s));
 

@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "ui/common/tabbed_page/form_dialog.h"
 #include "ui/common/tabbed_page/row_table.h"
+#include "ui/common/widgets/link_button.h"
 #include "ui/messaging/broker/broker_dialogs.h"
 
 #include <QAction>
@@ -41,6 +42,22 @@ void BrokerSettingsTab::makeForm(const broker::Settings &stored)
                   "user.");
     });
     page->addNumber(tr("Port"), settings.port, 0, 65535);
+    QWidget *anonymous = page->addCheck(tr("Allow anonymous clients"), settings.allowsAnonymous);
+    anonymous->setObjectName(u"allowsAnonymous"_s);
+    page->addNote(anonymous, [this, &settings] {
+        if (!m_users.isEmpty())
+            return tr("Clients must log in, because there is a user.");
+        return settings.allowsAnonymous
+            ? tr("Every account on this machine can read and send messages.")
+            : tr("The port stays closed until you add a user. Channels need no port.");
+    });
+    const auto keepClosed = [this] {
+        await(context().broker.setSettings(m_shown, m_shown), tr("The settings were not saved."));
+    };
+    page->addLink(
+            anonymous, tr("Keep the port closed"), keepClosed,
+            [this] { return !m_shown.opensPort() && !context().feed.status().problem.isEmpty(); })
+        ->setObjectName(u"keepPortClosed"_s);
     constexpr auto owner = Prerequisites::Owner::Us;
     QWidget *certificate = Prerequisites::addCertificateChoice(
         page, context().workspace, tr("Certificate"), settings.certificate, owner, tr("None"));
@@ -90,7 +107,7 @@ BrokerUsersTab::BrokerUsersTab(const BrokerContext &shared, QWidget *parent)
     setBody(m_table);
     addEmptyState(
         u"lock"_s, tr("No users yet"),
-        tr("Until you add a user, any program on this machine can read and send messages. "
+        tr("Other programs need a user to connect, unless the settings allow anonymous clients. "
            "The channels of this workspace need no login."),
         add);
     connect(m_table, &RowTable::activated, change, &QAction::trigger);
@@ -142,13 +159,14 @@ void BrokerUsersTab::remove()
     const QString user = m_table->selectedKey();
     if (user.isEmpty())
         return;
-    confirm(tr("Remove %1?").arg(user),
-            m_users.size() > 1 ? tr("This user can no longer log in.")
-                               : tr("Without users, any program on this machine can connect."),
-            tr("Remove"), [this, user] {
-                await(context().broker.setUser(user, std::nullopt),
-                      tr("The user was not removed."));
-            });
+    confirm(
+        tr("Remove %1?").arg(user),
+        m_users.size() > 1
+            ? tr("This user can no longer log in.")
+            : tr("Without users, the port closes, unless the settings allow anonymous clients."),
+        tr("Remove"), [this, user] {
+            await(context().broker.setUser(user, std::nullopt), tr("The user was not removed."));
+        });
 }
 
 } // namespace millrace::ui

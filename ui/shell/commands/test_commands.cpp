@@ -44,10 +44,12 @@ TestDialog *openTestDialog(const PageContext &context, const ChannelId &id, cons
 
 void savePreviewAsTest(const PageContext &context, const ChannelId &id, Page *page, MessageBar *bar)
 {
-    const auto [test, message] = shownSampleAsTest(context.previews, id);
+    const auto [test, message, isCopyOfStored] = shownSampleAsTest(context.previews, id);
     TestDialog *dialog = openTestDialog(context, id, {test}, page, bar);
     if (message > 0)
         dialog->loadMessage(message);
+    else if (isCopyOfStored)
+        dialog->startDeidentified();
 }
 
 void openRecordedCalls(const PageContext &context, const ChannelId &id, Page *page)
@@ -78,6 +80,8 @@ TestOrigin shownSampleAsTest(Previews &previews, const ChannelId &id)
     if (session.sample().kind == PreviewSample::Kind::Stored) {
         origin.test.input.clear(); // It must not be recorded without its attachments.
         origin.message = session.sample().message.messageId;
+    } else {
+        origin.isCopyOfStored = session.sample().message.messageId > 0;
     }
     return origin;
 }

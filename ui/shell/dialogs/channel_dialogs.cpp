@@ -5,6 +5,7 @@
 #include "engine/base/when_ready.h"
 #include "ui/common/channel_commands/channel_template.h"
 #include "ui/common/core/export_notice.h"
+#include "ui/common/core/secrets_question.h"
 #include "ui/common/core/write_file.h"
 #include "ui/common/diff/file_differences.h"
 #include "ui/common/document/channel_documents.h"
@@ -196,32 +197,43 @@ void ChannelDialogs::chooseExportTarget(const std::vector<ChannelId> &ids)
     dialog->open();
 }
 
-// Writes one file per channel, as OIE does, after those that are `written`. Existing files are
-// kept.
+// Reads the channels after those that are `read`, so that one question covers all.
 void ChannelDialogs::exportEach(const std::vector<ChannelId> &ids, const QString &folder,
-                                const QByteArrayList &written)
+                                const QByteArrayList &read)
 {
-    const auto next = size_t(written.size());
-    if (next == ids.size()) {
-        showExported(m_notice, m_configurationService, written, tr("Exported %1").arg(namesOf(ids)),
-                     tr("to %1.").arg(QDir::toNativeSeparators(folder)));
-        return;
+    const auto fail = [this](const Error &error) {
+        showFailure(tr("Nothing was exported."), error.message);
+    };
+    if (const auto next = size_t(read.size()); next < ids.size()) {
+        return whenReady(this, m_channelService.exportChannel(ids[next]),
+                         [=, this](const Result<QByteArray> &xml) {
+                             if (!xml)
+                                 return fail(xml.error());
+                             exportEach(ids, folder, read + QByteArrayList{*xml});
+                         });
     }
+    chooseSecretsOfFiles(m_window, read, [=, this](const Result<QByteArrayList> &files) {
+        if (!files)
+            return fail(files.error());
+        writeEach(ids, folder, *files);
+    });
+}
 
-    whenReady(
-        this, m_channelService.exportChannel(ids[next]),
-        [this, ids, folder, written, next](const Result<QByteArray> &xml) {
-            const QString base = folder + u'/' + m_channels.name(ids[next]).replace(u'/', u'_');
-            QString fileName = base + u".xml"_s;
-            for (int number = 2; QFileInfo::exists(fileName); ++number)
-                fileName = base + u" (%1).xml"_s.arg(number);
-            const QString problem = xml ? writeFile(fileName, *xml) : xml.error().message;
-            if (problem.isEmpty())
-                exportEach(ids, folder, written + QByteArrayList{*xml});
-            else
-                showFailure(tr("Only %1 of %2 channels were exported.").arg(next).arg(ids.size()),
-                            problem);
-        });
+// Writes one file per channel, as OIE does. Existing files are kept.
+void ChannelDialogs::writeEach(const std::vector<ChannelId> &ids, const QString &folder,
+                               const QByteArrayList &files)
+{
+    for (size_t at = 0; at < ids.size(); ++at) {
+        const QString base = folder + u'/' + m_channels.name(ids[at]).replace(u'/', u'_');
+        QString fileName = base + u".xml"_s;
+        for (int number = 2; QFileInfo::exists(fileName); ++number)
+            fileName = base + u" (%1).xml"_s.arg(number);
+        if (const QString problem = writeFile(fileName, files[qsizetype(at)]); !problem.isEmpty())
+            return showFailure(tr("Only %1 of %2 channels were exported.").arg(at).arg(ids.size()),
+                               problem);
+    }
+    showExported(m_notice, m_configurationService, files, tr("Exported %1").arg(namesOf(ids)),
+                 tr("to %1.").arg(QDir::toNativeSeparators(folder)));
 }
 
 void ChannelDialogs::chooseGroupExport(const QString &groupId)
@@ -243,13 +255,16 @@ void ChannelDialogs::exportTo(const QString &name, const QFuture<Result<QByteArr
                                             fileName + u".xml"_s, tr("Channel files (*.xml)"));
     if (fileName.isEmpty())
         return;
-    whenReady(this, exported, [this, name, fileName](const Result<QByteArray> &xml) {
+    const auto write = [this, name, fileName](const Result<QByteArray> &xml) {
         const QString problem = xml ? writeFile(fileName, *xml) : xml.error().message;
         if (problem.isEmpty())
             showExported(m_notice, m_configurationService, {*xml}, tr("Exported %1").arg(name),
                          tr("to %1.").arg(QDir::toNativeSeparators(fileName)));
         else
             showFailure(tr("%1 was not exported.").arg(name), problem);
+    };
+    whenReady(this, exported, [this, write](const Result<QByteArray> &xml) {
+        chooseSecrets(m_window, xml, write);
     });
 }
 

@@ -54,7 +54,9 @@ private:
     void chooseExport(const std::vector<ChannelId> &ids);
     void chooseExportTarget(const std::vector<ChannelId> &ids);
     void exportEach(const std::vector<ChannelId> &ids, const QString &folder,
-                    const QByteArrayList &written);
+                    const QByteArrayList &read);
+    void writeEach(const std::vector<ChannelId> &ids, const QString &folder,
+                   const QByteArrayList &files);
     void exportTo(const QString &name, const QFuture<Result<QByteArray>> &exported);
     void askDeployAll(ChannelCommands::Command command);
     void askRemove(const ChannelId &id);

@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/when_ready.h"
+#include "ui/common/core/secrets_question.h"
 #include "ui/common/core/write_file.h"
 #include "ui/common/theme/fonts.h"
 #include "ui/common/theme/icons.h"
@@ -351,11 +352,8 @@ void ConfigurationPage::chooseExport()
     const QString fileName = QFileDialog::getSaveFileName(this, tr("Export configuration map"),
                                                           u"configuration.properties"_s,
                                                           tr("Properties (*.properties)"));
-    if (fileName.isEmpty())
-        return;
-    if (const QString problem = exportFile(fileName); !problem.isEmpty())
-        m_bar->show(MessageBar::Kind::Error, tr("The configuration map was not exported."),
-                    problem);
+    if (!fileName.isEmpty())
+        exportFile(fileName);
 }
 
 QString ConfigurationPage::importText(const QByteArray &utf8)
@@ -369,9 +367,14 @@ QString ConfigurationPage::importText(const QByteArray &utf8)
     return {};
 }
 
-QString ConfigurationPage::exportFile(const QString &fileName) const
+void ConfigurationPage::exportFile(const QString &fileName)
 {
-    return writeFile(fileName, writeConfigurationFile(m_model->map()));
+    chooseSecretEntries(this, m_model->map(), [this, fileName](const ConfigurationMap &map) {
+        if (const QString problem = writeFile(fileName, writeConfigurationFile(map));
+            !problem.isEmpty())
+            m_bar->show(MessageBar::Kind::Error, tr("The configuration map was not exported."),
+                        problem);
+    });
 }
 
 void ConfigurationPage::change(const ConfigurationMap &map, const QString &what)

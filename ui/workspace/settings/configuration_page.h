@@ -47,8 +47,8 @@ public:
     /// Merges the text of a properties file into the table. Returns an error message, or an empty
     /// string on success.
     QString importText(const QByteArray &utf8);
-    /// Writes the table in OIE's format. Returns an error message, or an empty string on success.
-    QString exportFile(const QString &fileName) const;
+    /// Writes the table in OIE's format, after asking about any passwords. Shows its own errors.
+    void exportFile(const QString &fileName);
 
 private:
     QWidget *makeHeader();

@@ -9,6 +9,7 @@
 #include "ui/common/core/diagnostic_menu.h"
 #include "ui/common/core/export_notice.h"
 #include "ui/common/core/save_bar.h"
+#include "ui/common/core/secrets_question.h"
 #include "ui/common/core/write_file.h"
 #include "ui/common/diff/file_differences.h"
 #include "ui/common/forms/metadata_columns.h"
@@ -971,17 +972,16 @@ void SettingsPage::chooseBackupFile()
         this, tr("Export workspace"), u"workspace.xml"_s, tr("Backups (*.xml)"));
     if (fileName.isEmpty())
         return;
+    const auto write = [this, fileName](const Result<QByteArray> &xml) {
+        const QString problem = xml ? writeFile(fileName, *xml) : xml.error().message;
+        if (problem.isEmpty())
+            showExported(m_bar, m_configurationService, {*xml}, tr("Exported the workspace"),
+                         tr("to %1.").arg(QDir::toNativeSeparators(fileName)));
+        else
+            m_bar->show(MessageBar::Kind::Error, tr("The workspace was not exported."), problem);
+    };
     whenReady(this, m_configurationService.exportWorkspace(),
-              [this, fileName](const Result<QByteArray> &xml) {
-                  const QString problem = xml ? writeFile(fileName, *xml) : xml.error().message;
-                  if (problem.isEmpty())
-                      showExported(m_bar, m_configurationService, {*xml},
-                                   tr("Exported the workspace"),
-                                   tr("to %1.").arg(QDir::toNativeSeparators(fileName)));
-                  else
-                      m_bar->show(MessageBar::Kind::Error, tr("The workspace was not exported."),
-                                  problem);
-              });
+              [this, write](const Result<QByteArray> &xml) { chooseSecrets(this, xml, write); });
 }
 
 } // namespace millrace::ui

@@ -7,9 +7,11 @@
 #include "ui/common/theme/fonts.h"
 #include "ui/common/widgets/engine_path.h"
 #include "ui/common/widgets/message_bar.h"
+#include "ui/common/widgets/open_question.h"
 #include "ui/common/widgets/text.h"
 
 #include <QBoxLayout>
+#include <QComboBox>
 #include <QDateTime>
 #include <QDir>
 #include <QLabel>
@@ -19,7 +21,8 @@ namespace millrace::ui {
 
 StoragePanel::StoragePanel(StorageService &storage, QWidget *parent)
     : QWidget(parent), m_storage(storage), m_buttons(new QWidget(this)),
-      m_bar(new MessageBar(this)), m_key(new KeyLocationLine(storage, this))
+      m_bar(new MessageBar(this)), m_key(new KeyLocationLine(storage, this)),
+      m_backupKey(new QComboBox(this))
 {
     auto *row = new QHBoxLayout(m_buttons);
     row->setContentsMargins(0, 0, 0, 0);
@@ -45,6 +48,48 @@ StoragePanel::StoragePanel(StorageService &storage, QWidget *parent)
     keyRow->addWidget(new QLabel(tr("Key for restoring:"), this));
     keyRow->addWidget(m_key, 1);
     layout->addLayout(keyRow);
+    layout->addLayout(makeBackupKeyRow());
+}
+
+QLayout *StoragePanel::makeBackupKeyRow()
+{
+    m_backupKey->setObjectName(u"backupKey"_s);
+    m_backupKey->setPlaceholderText(tr("Not chosen yet"));
+    m_backupKey->addItem(tr("Left out"), int(BackupKey::LeftOut));
+    m_backupKey->addItem(tr("Included"), int(BackupKey::Included));
+    connect(m_backupKey, &QComboBox::activated, this,
+            [this] { saveBackupKey(BackupKey(m_backupKey->currentData().toInt())); });
+    auto *label = new QLabel(tr("Key in backups:"), this);
+    label->setBuddy(m_backupKey);
+    auto *row = new QHBoxLayout;
+    row->setSpacing(scaled(8, this));
+    row->addWidget(label);
+    row->addWidget(m_backupKey);
+    row->addStretch();
+    return row;
+}
+
+void StoragePanel::showEvent(QShowEvent *event)
+{
+    QWidget::showEvent(event);
+    showBackupKey(); // A command may have changed it.
+}
+
+void StoragePanel::showBackupKey()
+{
+    whenReady(this, m_storage.backupKey(), [this](const Result<BackupKey> &key) {
+        m_backupKey->setCurrentIndex(key ? m_backupKey->findData(int(*key)) : -1);
+    });
+}
+
+void StoragePanel::saveBackupKey(BackupKey key)
+{
+    whenReady(this, m_storage.setBackupKey(key), [this](const Result<void> &saved) {
+        if (!saved)
+            m_bar->show(MessageBar::Kind::Error, tr("The choice was not saved."),
+                        saved.error().message);
+        showBackupKey();
+    });
 }
 
 template<typename Report, typename OnSuccess>
@@ -67,7 +112,7 @@ void StoragePanel::watch(QFuture<Result<Report>> job, const QString &activity,
     });
 }
 
-void StoragePanel::backUp(const QString &folder)
+void StoragePanel::backUp(const QString &folder, BackupKey key)
 {
     const auto done = [this, folder](const BackupReport &report) {
         const QString title = tr("Backed up to %1.").arg(folder);
@@ -83,7 +128,7 @@ void StoragePanel::backUp(const QString &folder)
                        "doesn't contain."),
                     {{tr("Export key…"), [this] { m_key->chooseKeyFile(); }}});
     };
-    watch(m_storage.backUp(folder), tr("Backing up…"), tr("The backup failed."), done);
+    watch(m_storage.backUp(folder, key), tr("Backing up…"), tr("The backup failed."), done);
 }
 
 void StoragePanel::restore(const QString &backup, const QString &folder)
@@ -114,10 +159,40 @@ void StoragePanel::check()
 
 void StoragePanel::chooseBackup()
 {
+    whenReady(this, m_storage.backupKey(), [this](const Result<BackupKey> &key) {
+        if (key && *key != BackupKey::Unchosen)
+            chooseBackupFolder(*key);
+        else
+            askForBackupKey();
+    });
+}
+
+void StoragePanel::askForBackupKey()
+{
+    const auto choose = [this](BackupKey key) {
+        return [this, key] {
+            saveBackupKey(key);
+            chooseBackupFolder(key);
+        };
+    };
+    askOpenQuestion(
+        this,
+        {.objectName = u"backupKeyQuestion"_s,
+         .title = tr("Should backups include the key?"),
+         .text = tr("With the key, a backup can be restored anywhere, and whoever has it can read "
+                    "all patient data and passwords.\n\nWithout the key, it cannot be restored "
+                    "unless you export the key and keep that in another safe place.\n\nYou can "
+                    "change this later, under Key in backups."),
+         .answers = {{u"withoutKey"_s, tr("Leave the key out"), choose(BackupKey::LeftOut)},
+                     {u"withKey"_s, tr("Include the key"), choose(BackupKey::Included)}}});
+}
+
+void StoragePanel::chooseBackupFolder(BackupKey key)
+{
     const QString folder = askForEngineFolder(this, {tr("Choose where to put the backup")});
     const QString time = QDateTime::currentDateTime().toString(u"yyyy-MM-dd-HH-mm-ss"_s);
     if (!folder.isEmpty())
-        backUp(QDir(folder).filePath(u"millrace-"_s + time));
+        backUp(QDir(folder).filePath(u"millrace-"_s + time), key);
 }
 
 void StoragePanel::chooseRestore()

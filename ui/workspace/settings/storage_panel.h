@@ -5,6 +5,8 @@
 
 #include <QWidget>
 
+class QComboBox;
+
 namespace millrace::ui {
 
 class KeyLocationLine;
@@ -21,12 +23,20 @@ public:
     explicit StoragePanel(StorageService &storage, QWidget *parent = nullptr);
 
     /// These start the jobs of StorageService, as the buttons do after asking for the paths.
-    void backUp(const QString &folder);
+    void backUp(const QString &folder, BackupKey key);
     void restore(const QString &backup, const QString &folder);
     void check();
 
+protected:
+    void showEvent(QShowEvent *event) override;
+
 private:
+    QLayout *makeBackupKeyRow();
+    void showBackupKey();
+    void saveBackupKey(BackupKey key);
     void chooseBackup();
+    void askForBackupKey();
+    void chooseBackupFolder(BackupKey key);
     void chooseRestore();
     template<typename Report, typename OnSuccess>
     void watch(QFuture<Result<Report>> job, const QString &activity, const QString &failure,
@@ -36,6 +46,7 @@ private:
     QWidget *m_buttons;
     MessageBar *m_bar;
     KeyLocationLine *m_key;
+    QComboBox *m_backupKey;
 };
 
 } // namespace millrace::ui

@@ -176,7 +176,9 @@ void TestStoredMessages::storesTheRejectingRules()
     QCOMPARE(messages().exportMessages({{MessageSelection{everything()}}, path}).result()->written,
              2);
     QVERIFY(!contentOfFile(path).contains("Apples"));
-    QVERIFY(!QJsonDocument(messageToJson(rejected)).toJson().contains("Apples"));
+    QVERIFY(!QJsonDocument(messageToJson(rejected, PrintedCredentials::Shown))
+                 .toJson()
+                 .contains("Apples"));
 
     const ReprocessRequest again{{everything()}, {}, ReprocessRequest::Target::Overwrite};
     QCOMPARE(messages().reprocess(again).result()->done, 2);

@@ -241,12 +241,15 @@ void tst_SettingsPages::importsAndExportsFiles()
     QCOMPARE(table->model()->index(0, 2).data().toString(), u"the lab"_s);
     QVERIFY(page.isModified());
     const QString out = m_workspace->file(u"out.properties"_s, {});
-    QVERIFY(page.exportFile(out).isEmpty());
+    page.exportFile(out);
     QFile file(out);
     QVERIFY(file.open(QIODevice::ReadOnly));
     QCOMPARE(file.readAll(), QByteArray("# the lab\nhost = lab.test\n"));
     QVERIFY(page.importText("x=\\uZZZZ").contains(u"Line 1"_s));
-    QVERIFY(!page.exportFile(u"/nowhere/at/all"_s).isEmpty());
+    page.exportFile(u"/nowhere/at/all"_s);
+    QVERIFY(std::ranges::any_of(page.findChildren<MessageBar *>(), [](const MessageBar *bar) {
+        return bar->text().contains(u"was not exported"_s);
+    }));
 }
 
 void tst_SettingsPages::showsExternalChanges()
@@ -515,7 +518,7 @@ void tst_SettingsPages::backsUpRestoresAndChecks()
         };
     panel.findChild<QPushButton *>(u"checkWorkspace"_s)->click();
     QVERIFY(reports(u"No damage"_s));
-    panel.backUp(backup);
+    panel.backUp(backup, BackupKey::Included);
     QVERIFY(reports(u"includes the key"_s));
     panel.restore(backup, m_workspace->engine().dataDir());
     QVERIFY(reports(u"is not empty"_s));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/workspace/files/script_secrets.h"
+#include "engine/channel_xml/script_secrets.h"
 
 #include "engine/base/literals.h"
 #include "engine/model/secrets/credentials.h"
