@@ -4,7 +4,7 @@
 #include "engine/base/durable_file.h"
 #include "engine/base/folder_access.h"
 #include "engine/base/literals.h"
-#include "engine/net/files/file_system.h"
+#include "engine/net/files/temporary_file.h"
 
 #include <QCryptographicHash>
 #include <QFile>
@@ -57,9 +57,27 @@ Result<void> copyContent(const File &from, const QByteArray &fromPath, const Fil
     }
 }
 
+// Works like rename(2), but fails with EEXIST for a file to Keep.
+int renameLocalFile(const QByteArray &from, const QByteArray &to, ExistingFile existing)
+{
+    if (existing == ExistingFile::Replace)
+        return ::rename(from.constData(), to.constData());
+    const int result = ::renameat2(AT_FDCWD, from.constData(), AT_FDCWD, to.constData(),
+                                   RENAME_NOREPLACE);
+    if (result == 0 || (errno != EINVAL && errno != ENOSYS))
+        return result;
+
+    // NFS lacks that flag. A link would be exclusive, but would show the file under both names.
+    struct stat status = {};
+    if (::lstat(to.constData(), &status) != 0)
+        return ::rename(from.constData(), to.constData());
+    errno = EEXIST;
+    return -1;
+}
+
 // Moves across file systems. The copy is renamed only after it is synced, so a crash leaves the old
 // file, the new one, or both.
-Result<void> moveByCopy(const QByteArray &from, const QByteArray &to)
+Result<void> moveByCopy(const QByteArray &from, const QByteArray &to, ExistingFile existing)
 {
     QByteArray stem = lastPathSegment(to);
     if (stem.size() + qsizetype(qstrlen("..part")) > NAME_MAX)
@@ -71,20 +89,24 @@ Result<void> moveByCopy(const QByteArray &from, const QByteArray &to)
         ::unlink(part.constData());
         return error;
     };
+    struct stat status = {};
+    if (fstat(source.fd(), &status) != 0)
+        return failed(fileError("cannot examine", from));
     if (const auto copied = copyContent(source, from, target, part); !copied)
         return failed(copied.error());
 
-    struct stat status = {};
-    if (fstat(source.fd(), &status) == 0) { // Preserve times and permissions where possible.
-        const struct timespec times[2] = {status.st_atim, status.st_mtim};
-        futimens(target.fd(), times);
-        [[maybe_unused]] const int mode = fchmod(target.fd(), status.st_mode & 07777);
-    }
+    // Preserve times and permissions where possible.
+    const struct timespec times[2] = {status.st_atim, status.st_mtim};
+    futimens(target.fd(), times);
+    [[maybe_unused]] const int mode = fchmod(target.fd(), status.st_mode & 07777);
 
     if (const auto synced = syncDescriptor(target.fd(), QFile::decodeName(part)); !synced)
         return failed(synced.error());
-    if (::rename(part.constData(), to.constData()) != 0)
-        return failed(fileError("cannot rename to", to));
+    struct stat after = {};
+    if (::stat(from.constData(), &after) == 0 && fileStateOf(after) != fileStateOf(status))
+        return failed({ErrorCode::Busy, u"it was changed while it was copied"_s});
+    if (renameLocalFile(part, to, existing) != 0)
+        return failed(errno == EEXIST ? existingFileError(to) : fileError("cannot rename to", to));
     RETURN_IF_ERROR(syncFolderOf(QFile::decodeName(to)));
     return deleteFile(from);
 }
@@ -194,20 +216,45 @@ qsizetype File::read(char *buffer, qsizetype size) const
     }
 }
 
-Result<void> moveFile(const QByteArray &from, const QByteArray &to)
+Result<void> moveFile(const QByteArray &from, const QByteArray &to, ExistingFile existing)
 {
     if (isSameName(from, to))
         return {};
-    int result = ::rename(from.constData(), to.constData());
+    int result = renameLocalFile(from, to, existing);
     if (result != 0 && errno == ENOENT) {
         RETURN_IF_ERROR(createFolderOf(to));
-        result = ::rename(from.constData(), to.constData());
+        result = renameLocalFile(from, to, existing);
     }
     if (result == 0)
         return syncFolderOf(QFile::decodeName(to));
     if (errno == EXDEV)
-        return moveByCopy(from, to);
-    return fileError("cannot move it to", to);
+        return moveByCopy(from, to, existing);
+    return errno == EEXIST ? existingFileError(to) : fileError("cannot move it to", to);
+}
+
+Result<void> renameTemporaryFile(const QByteArray &from, const QByteArray &to,
+                                 ExistingFile existing, QStringView otherWay)
+{
+    if (renameLocalFile(from, to, existing) == 0)
+        return {};
+    const Error error = errno == EEXIST ? existingFileError(to) : fileError("cannot rename to", to);
+    const bool wasStillThere = ::unlink(from.constData()) == 0;
+    const bool isNameTaken = error.code == ErrorCode::Conflict
+        || ::access(to.constData(), F_OK) == 0;
+    return wasStillThere && isNameTaken ? error : unrenamedFileError(error.message, otherWay);
+}
+
+Error existingFileError(const QByteArray &path)
+{
+    return {ErrorCode::Conflict,
+            u"cannot write %1: %2"_s.arg(QFile::decodeName(path), errnoText(EEXIST))};
+}
+
+FileState fileStateOf(const struct stat &status)
+{
+    return {status.st_size, status.st_mtim.tv_sec * 1'000'000'000LL + status.st_mtim.tv_nsec,
+            QByteArray::number(quint64(status.st_dev)) + ':'
+                + QByteArray::number(quint64(status.st_ino))};
 }
 
 Result<void> deleteFile(const QByteArray &path)

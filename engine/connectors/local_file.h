@@ -6,10 +6,13 @@
 /// functions can be called from any thread.
 
 #include "engine/base/result.h"
+#include "engine/net/files/file_system.h"
 
 #include <QByteArray>
 
 #include <utility>
+
+#include <sys/stat.h>
 
 namespace millrace {
 
@@ -19,6 +22,9 @@ Error fileError(const char *what, const QByteArray &path);
 QString systemReasonIn(const QString &message);
 /// Returns whether `path` is a URL, which the system would take for a relative path.
 bool looksLikeUrl(const QByteArray &path);
+
+/// Returns the state of a file, with its device and inode as the identity.
+FileState fileStateOf(const struct stat &status);
 
 /// Owns an open file descriptor.
 class File
@@ -49,10 +55,17 @@ private:
     int m_fd;
 };
 
-/// Moves a file durably, creating missing folders and replacing an existing target. Across file
-/// systems, the copy is synced before the original is deleted. Moving a file onto itself does
-/// nothing. Fails with Io or NotFound.
-Result<void> moveFile(const QByteArray &from, const QByteArray &to);
+/// Moves a file durably, creating missing folders. Across file systems, the copy is synced before
+/// the original is deleted. Moving a file onto itself does nothing. Fails with Conflict for a file
+/// to Keep, with Busy if the file changes while it is copied, or with Io or NotFound.
+Result<void> moveFile(const QByteArray &from, const QByteArray &to, ExistingFile existing);
+/// Gives a complete temporary file its name, or else removes it. Does not sync the folder. Fails
+/// with Conflict for a file to Keep, and with Io for one that cannot be replaced. In other cases,
+/// it fails with the unrenamedFileError() for `otherWay`.
+Result<void> renameTemporaryFile(const QByteArray &from, const QByteArray &to,
+                                 ExistingFile existing, QStringView otherWay);
+/// Returns the Conflict error for a local file that must not be replaced.
+Error existingFileError(const QByteArray &path);
 /// Deletes a file durably. Fails with Io.
 Result<void> deleteFile(const QByteArray &path);
 

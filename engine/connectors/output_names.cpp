@@ -76,6 +76,8 @@ Result<OutputNames::Choice> OutputNames::choose(const OutgoingMessage &message,
     }
 
     const Choice choice = reserve(m_context, folder, message.value("outputPattern"));
+    if (ifExists == IfExists::Fail && choice.use->isShared())
+        return Error{ErrorCode::Busy, u"the file is in use for another message"_s};
     if (ifExists == IfExists::Fail || !m_pattern.contains('$'))
         return choice;
 

@@ -54,7 +54,8 @@ public:
     explicit OutputNames(const ConnectorContext &context);
 
     /// Chooses the name for the setting `outputPattern` of `message`. Fails like the functions of
-    /// `folder`, or like OutgoingMessage::warn, or with Busy if its earlier file is in use.
+    /// `folder`, or like OutgoingMessage::warn, or with Busy if a file that it must not replace is
+    /// being written.
     Result<Choice> choose(const OutgoingMessage &message, const Folder &folder, IfExists ifExists);
     /// Chooses `name` if it is free, and otherwise adds a number to it. Fails like Folder::has.
     static Result<Choice> chooseUnused(const ConnectorContext &context, const Folder &folder,

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/connectors/write_claims.h"
 
+#include "engine/net/files/temporary_file.h"
+
 #include <QCryptographicHash>
 #include <QtEndian>
 
@@ -31,6 +33,14 @@ quint64 claimOwner(const ConnectorMessage &message)
 }
 
 } // namespace
+
+QByteArray temporaryTagOf(const ConnectorMessage &message)
+{
+    const QByteArrayList parts = {message.channelId.toUtf8(),
+                                  QByteArray::number(message.metaDataId),
+                                  QByteArray::number(claimOwner(message))};
+    return QByteArray(claimDigest(parts.join(' ')).data(), temporaryTagSize / 2).toHex();
+}
 
 WriteClaims::Progress WriteClaims::Claim::progress(ByteSource &found, qint64 foundSize,
                                                    const Blob &content) const

@@ -70,4 +70,8 @@ private:
     std::vector<Slot> m_slots;
 };
 
+/// Returns the tag for temporaryPathOf() that is the same for each attempt at `message`, so that a
+/// retry replaces its own fragment, but not that of another message. Thread-safe.
+QByteArray temporaryTagOf(const ConnectorMessage &message);
+
 } // namespace millrace

@@ -9,6 +9,7 @@ from concurrent.futures import ThreadPoolExecutor
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 import file_servers as files
+import whole_files as whole
 from certificates import Authority, tls_plugin
 from harness import expect, main, until
 from scripted_peers import outcomes
@@ -62,6 +63,8 @@ def close(self, original=handlers.DTPHandler.close):
 handlers.DTPHandler.close = close
 handler.ftp_SIZE = refusable("SIZE", handler.ftp_SIZE, leaves_trace=False)
 handler.ftp_STOR = refusable("STOR", handler.ftp_STOR, leaves_trace=False)
+handler.ftp_RNTO = refusable("RNTO", handler.ftp_RNTO, leaves_trace=False)
+handler.on_file_received = lambda self, path: "/collected" in path and os.remove(path)
 handler.on_file_sent = lambda self, path: path.endswith("/mailbox") and os.remove(path)
 files = handler.abstracted_fs    # It ignores the case of the name "folded".
 files.ftp2fs = lambda self, path, original=files.ftp2fs: original(self, path.replace("FOLDED", "folded"))
@@ -265,6 +268,17 @@ def a_temporary_upload_owns_no_fragment(box, server):
     expect(server.get("out/2"), b"a=123")
 
 
+def a_failed_rename_is_not_retried(box, server):
+    server.start()
+    box.serve(server.writer(**whole.NEW_WRITER), server.writer("gone", **whole.NEW_WRITER))
+    box.send("gone", b"collected=1")
+    whole.expect_no_retry(box, "gone")
+    (box.folder / "RNTO").write_text("550 Not allowed.")
+    box.send("writer", b"a=1")
+    whole.expect_no_retry(box)
+    expect(server.names(), set())
+
+
 def warns_of_a_fragment_in_a_hidden_file(box, server):
     (box.folder / "SIZE").write_text("550 No such file.")
     interrupt_upload(box, server, b"a=123", 2, outputAppend=True)
@@ -335,6 +349,14 @@ def a_wrong_size_holds_up_no_other_file(box, server):
     assert "A file failed" in (box.data / "serve.log").read_text()
 
 
+def a_daily_poll_takes_a_file_that_is_listed_differently(box, server):
+    server.start()
+    server.put("in/a.0", [b"whole"])
+    box.serve(server.reader(checkFileAge=True, fileAge=100, pollingFrequency=24 * 3600 * 1000))
+    until(lambda: not server.names(), "the file to be deleted")
+    expect(files.received(box), ["whole"])
+
+
 def requires_a_valid_certificate(box, server):
     good = server.certificate
     box.serve(server.writer())
@@ -373,6 +395,10 @@ files.check_server(
         keeps_the_warning_when_it_regenerates,
         warns_if_reading_back_removes_the_file,
         a_refused_upload_owns_no_file,
+        a_failed_rename_is_not_retried,
+        a_daily_poll_takes_a_file_that_is_listed_differently,
+        *whole.SLOW_WRITERS,
+        *whole.NAMES,
     ],
 )
 files.check_server(FtpWithoutMdtm, [appends_without_listing, finishes_an_interrupted_upload])
@@ -383,6 +409,7 @@ files.check_server(
         appends_without_listing,
         warns_of_a_fragment_that_it_cannot_read,
         finds_a_file_under_another_name,
+        whole.takes_a_slow_upload_whole,
     ],
 )
 files.check_server(

@@ -12,7 +12,8 @@ import boto3
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 import file_servers as files
-from harness import TESTS, expect, main
+import whole_files as whole
+from harness import TESTS, expect, main, until
 
 ENVIRONMENT = TESTS.parent / "build" / "moto"
 # Moto accepts any signature, so botocore computes the right one for each request.
@@ -104,7 +105,23 @@ def uses_a_profile_a_session_and_metadata(box, server):
     assert "PUT True" in (box.folder / f"peer-{server.port}.log").read_text()
 
 
-files.check_server(Moto, [*files.COMMON, uses_a_profile_a_session_and_metadata])
+def takes_a_new_object_in_one_poll(box, server):
+    server.start()
+    server.put("in/a", [b"whole"])
+    box.serve(server.reader(checkFileAge=True, pollingFrequency=24 * 3600 * 1000))
+    until(lambda: not server.names(), "the object to be deleted")
+    expect(files.received(box), ["whole"])
+
+
+files.check_server(
+    Moto,
+    [
+        *files.COMMON,
+        *whole.NAMES,
+        takes_a_new_object_in_one_poll,
+        uses_a_profile_a_session_and_metadata,
+    ],
+)
 if __name__ == "__main__":
     if not (ENVIRONMENT / "bin/moto_server").exists():
         subprocess.run([sys.executable, "-m", "venv", ENVIRONMENT], check=True)

@@ -11,6 +11,7 @@ import sys
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 import file_servers as files
+import whole_files as whole
 from harness import expect, main, until
 
 SERVER = """
@@ -217,6 +218,8 @@ files.check_server(
     AsyncSsh,
     [
         *files.COMMON,
+        *whole.SLOW_WRITERS,
+        *whole.NAMES,
         files.trusts_host_keys_only_when_told,
         files.loses_no_file_when_killed,
         files.an_outage_is_no_reading_error,

@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-# packages: samba
+# packages: samba smbclient
 """Tests the file connectors against Samba."""
 import getpass
 import pathlib
@@ -10,7 +10,8 @@ import sys
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 import file_servers as files
-from harness import main
+import whole_files as whole
+from harness import expect, main, until
 
 
 class Samba(files.FileServer):
@@ -74,9 +75,31 @@ def honors_the_versions_of_each_connector(box, server):
     box.wait_for("writer", sent=1, error=1)
 
 
+def waits_for_a_client_that_has_the_file_open(box, server):
+    server.start()
+    (server.root / "in").mkdir()
+    login = f"{getpass.getuser()}%{files.PASSWORD}"
+    command = ["smbclient", "//127.0.0.1/share", "-p", str(server.port), "-U", login]
+    with subprocess.Popen([*command, "-c", "put - in/a"], stdin=subprocess.PIPE) as client:
+        until(lambda: "in/a" in server.names(), "the upload to begin")
+        server.put("in/later", [b"later"])
+        box.serve(server.reader())
+        until(lambda: "later" in files.received(box), "the later file")
+        client.stdin.write(b"whole")
+    until(lambda: not server.names(), "the files to be deleted")
+    expect(files.received(box), ["later", "whole"])
+
+
 files.check_server(
     Samba,
-    [*files.COMMON, files.an_outage_is_no_reading_error, honors_the_versions_of_each_connector],
+    [
+        *files.COMMON,
+        *whole.SLOW_WRITERS,
+        *whole.NAMES,
+        waits_for_a_client_that_has_the_file_open,
+        files.an_outage_is_no_reading_error,
+        honors_the_versions_of_each_connector,
+    ],
 )
 if __name__ == "__main__":
     sys.exit(main(__doc__, megabytes=40))

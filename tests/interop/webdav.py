@@ -11,6 +11,7 @@ import sys
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 import file_servers as files
+import whole_files as whole
 from certificates import Authority, tls_plugin
 from harness import main
 
@@ -72,7 +73,13 @@ class Apache(files.FileServer):
 
 files.check_server(
     Apache,
-    [*files.COMMON, files.an_outage_is_no_reading_error, files.reads_names_that_are_not_utf8],
+    [
+        *files.COMMON,
+        *whole.NAMES,
+        whole.a_daily_poll_takes_a_finished_file,
+        files.an_outage_is_no_reading_error,
+        files.reads_names_that_are_not_utf8,
+    ],
 )
 if __name__ == "__main__":
     if os.getuid() == 0:

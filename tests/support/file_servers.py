@@ -89,10 +89,10 @@ class FileServer:
         )
 
 
-def received(box):
+def received(box, channel="reader"):
     return [
         message["connectorMessages"][0]["content"]["raw"]["text"]
-        for message in box.engine.messages("reader")
+        for message in box.engine.messages(channel)
     ]
 
 
@@ -181,14 +181,14 @@ def reads_and_moves(box, server):
     expect(server.files(), after)
     expect(received(box), ["1\r\n", "", "2", "3"])
 
-    # Without subdirectories, the same name is a new version of the file, which replaces the old one.
+    # A sender that uses a name again does not replace the earlier file.
     box.run("undeploy", "--channel", "reader")
     server.put("in/a.txt", [b"4"])
     moving = {"afterProcessingAction": "MOVE", "moveToDirectory": server.prefix + "/done/new"}
     box.serve(server.reader(fileFilter="*.txt", **moving))
     until(lambda: "in/a.txt" not in server.names(), "the new version to be moved")
     box.engine.stop()
-    expect(server.files(), after | {"done/new/a.txt": b"4"})
+    expect(server.files(), after | {"done/new/a_3.txt": b"4"})
 
 
 def keeps_spaces_in_names(box, server):

@@ -4,6 +4,7 @@
 #include "engine/base/check.h"
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
+#include "engine/base/stoppable_sleep.h"
 #include "engine/base/thread_name.h"
 
 #include <QDateTime>
@@ -132,6 +133,15 @@ void PollingSource::receiving()
     if (!m_failedAtInput) // An outage is over now, although its backlog may take long.
         setFailing(false);
     report(ConnectionState::Receiving, endpoint());
+}
+
+void PollingSource::pauseUnlessPollIsDue(std::chrono::milliseconds duration,
+                                         const std::stop_token &stop)
+{
+    const Timestamp now = m_clock->now();
+    const std::optional<Timestamp> next = m_schedule.next(now);
+    if (!next || *next > now + duration.count())
+        sleepUnlessStopped(duration, stop);
 }
 
 void PollingSource::report(ConnectionState state, const QString &text)

@@ -43,6 +43,9 @@ protected:
 
     /// Reports the Receiving connection state. Call from poll() when it has found something.
     void receiving();
+    /// Sleeps within poll() for `duration` or until `stop`. Returns at once if the next poll would
+    /// be due before that ends.
+    void pauseUnlessPollIsDue(std::chrono::milliseconds duration, const std::stop_token &stop);
 
 private:
     void run(const std::stop_token &stop);

@@ -4,10 +4,11 @@
 #include "engine/base/durable_file.h"
 #include "engine/base/literals.h"
 #include "engine/connectors/document/render_process.h"
+#include "engine/connectors/file_failure.h"
 #include "engine/connectors/file_names.h"
 #include "engine/connectors/folder_warning.h"
 #include "engine/connectors/name_pattern.h"
-#include "engine/connectors/send_failure.h"
+#include "engine/connectors/retry_properties.h"
 #include "engine/connectors/shared_properties.h"
 #include "engine/connectors/url_content.h"
 #include "engine/model/secrets/credentials.h"
@@ -19,9 +20,14 @@
 
 #include <algorithm>
 
+#include <fcntl.h>
+#include <unistd.h>
+
 namespace millrace {
 
 namespace {
+
+constexpr char documentExistsKey[] = "pluginProperties/millrace.FileExists/action";
 
 enum class DocumentOutput { File, Attachment, Both };
 
@@ -37,6 +43,11 @@ DocumentFormat formatOf(const PropertyTree &settings)
 {
     return settings.trimmed("documentType").toLower() == "rtf"_L1 ? DocumentFormat::Rtf
                                                                   : DocumentFormat::Pdf;
+}
+
+bool keepsDocuments(const PropertyTree &settings)
+{
+    return settings.trimmed(documentExistsKey) == "ERROR"_L1;
 }
 
 QString documentPathFor(const PropertyTree &settings, const QByteArray &name)
@@ -119,12 +130,20 @@ std::vector<PropertySpec> documentSpecs()
         {.key = "outputPattern",
          .defaultValue = "",
          .label = SpecText::tr("File name"),
-         .help = SpecText::tr("An existing file of this name is replaced."),
+         .help = SpecText::tr("Usually contains a variable, such as ${UUID}.pdf."),
          .use = PropertyUse::Template,
          .shownWhenKey = "output",
          .shownWhenValues = {"FILE", "BOTH"},
          .validate = notEmpty,
          .target = TemplateTarget::FileName},
+        {.key = documentExistsKey,
+         .kind = PropertyKind::Choice,
+         .defaultValue = "OVERWRITE",
+         .label = SpecText::tr("File exists"),
+         .help = SpecText::tr("What happens if another file has that name. OIE always overwrites."),
+         .choices = {{"OVERWRITE", SpecText::tr("Overwrite")}, {"ERROR", SpecText::tr("Error")}},
+         .shownWhenKey = "output",
+         .shownWhenValues = {"FILE", "BOTH"}},
         {.key = "documentType",
          .kind = PropertyKind::Choice,
          .defaultValue = "pdf",
@@ -211,9 +230,12 @@ ConnectorType DocumentWriter::descriptor()
     type.propertiesClass = "com.mirth.connect.connectors.doc.DocumentDispatcherProperties";
     type.properties = joinSpecs({destinationConnectorSpecs(), documentSpecs()});
     type.overriddenSettings = [](const PropertyTree &settings) {
-        return outputOf(settings) == DocumentOutput::Attachment ? std::vector<SettingProblem>()
-                                                                : coarseNameWarnings(settings);
+        const bool replacesFiles = outputOf(settings) != DocumentOutput::Attachment
+            && !keepsDocuments(settings);
+        return replacesFiles ? coarseNameWarnings(settings) : std::vector<SettingProblem>();
     };
+    type.optionalElements.push_back({parentPath(documentExistsKey), documentExistsKey, {}});
+    addGiveUpSetting(type);
 
     type.iconName = u"file"_s;
     type.summary = documentPath;
@@ -271,10 +293,10 @@ Response DocumentWriter::send(const OutgoingMessage &message, std::stop_token st
     const Result<Response> response = write(message, stop, progress);
     if (response)
         return *response;
-    const Error &error = response.error();
-    const bool isFinal = error.code == ErrorCode::Invalid || error.code == ErrorCode::Exhausted;
-    return sendFailure(isFinal ? MessageStatus::Error : MessageStatus::Queued, progress,
-                       u"Document Writer"_s, u"Error writing document"_s, error.message);
+    if (response.error().code == ErrorCode::Corrupt)
+        progress = SendResult::MayHaveArrived;
+    return fileFailure(message, response.error(), progress, u"Document Writer"_s,
+                       u"Error writing document"_s);
 }
 
 Result<Response> DocumentWriter::write(const OutgoingMessage &message, const std::stop_token &stop,
@@ -284,7 +306,7 @@ Result<Response> DocumentWriter::write(const OutgoingMessage &message, const std
     ASSIGN_OR_RETURN(const QByteArray document, render(settings, stop));
     Response response;
     QStringList places;
-    // The file comes first, because a retry replaces it but would add a second attachment.
+    // The file comes first, because a retry returns to it but would add a second attachment.
     if (outputOf(settings) != DocumentOutput::Attachment) {
         ASSIGN_OR_RETURN(const QByteArray name, writeFile(message, document));
         progress = SendResult::MayHaveArrived;
@@ -350,23 +372,55 @@ Result<QByteArray> DocumentWriter::writeFile(const OutgoingMessage &message,
         ASSIGN_OR_RETURN(const QByteArray candidate, pathOf(name));
         return isClaimedDocument(candidate, m_claims.find(candidate, *message.message));
     };
-    ASSIGN_OR_RETURN(const OutputNames::Choice choice,
-                     m_names.choose(message, folder, OutputNames::IfExists::Replace));
+    const bool keepsFiles = keepsDocuments(properties());
+    ASSIGN_OR_RETURN(
+        const OutputNames::Choice choice,
+        m_names.choose(message, folder,
+                       keepsFiles ? OutputNames::IfExists::Fail : OutputNames::IfExists::Replace));
     ASSIGN_OR_RETURN(const QByteArray nativePath, pathOf(choice.name));
     if (const Result<void> allowed = context().limits().checkPath(nativePath); !allowed)
         return Error{ErrorCode::Invalid, allowed.error().message};
 
-    if (choice.isExclusive)
+    if (choice.isExclusive && !keepsFiles)
         m_claims.add(nativePath, *message.message, 0, Blob(document));
     const QString path = QFile::decodeName(nativePath);
     Result<void> written = createFolders(QFileInfo(path).absolutePath(), FileAccess::Default);
     if (written)
-        written = writeFileAtomically(path, document, FileAccess::Default);
+        written = keepsFiles ? createFile(nativePath, document, *message.message)
+                             : writeFileAtomically(path, document, FileAccess::Default);
     if (written)
         return choice.name;
-    if (isUnusableName(directory, QString::fromUtf8(choice.name), u".XXXXXX"_s))
+    if (isUnusableName(directory, QString::fromUtf8(choice.name)))
         return Error{ErrorCode::Invalid, written.error().message};
     return written.error();
+}
+
+Result<void> DocumentWriter::createFile(const QByteArray &path, const QByteArray &document,
+                                        const ConnectorMessage &message)
+{
+    if (::access(path.constData(), F_OK) == 0) {
+        return isClaimedDocument(path, m_claims.find(path, message))
+            ? syncFile(QFile::decodeName(path))
+            : existingFileError(path);
+    }
+
+    const QByteArray temporary = temporaryPathOf(path, temporaryTagOf(message));
+    ASSIGN_OR_RETURN(const File file, File::openForWriting(temporary, O_TRUNC));
+    const Result<void> written = file.write(document) == document.size()
+        ? syncDescriptor(file.fd(), QFile::decodeName(temporary))
+        : fileError("cannot write to", temporary);
+    if (!written) {
+        ::unlink(temporary.constData());
+        return written;
+    }
+
+    m_claims.add(path, message, 0, Blob(document));
+    const Result<void> renamed = renameTemporaryFile(temporary, path, ExistingFile::Keep,
+                                                     u"set File exists to Overwrite");
+    if (renamed)
+        return syncFolderOf(QFile::decodeName(path));
+    m_claims.remove(path);
+    return renamed;
 }
 
 Result<QByteArray> DocumentWriter::attach(const OutgoingMessage &message,

@@ -31,6 +31,9 @@ private:
     Result<QByteArray> loadLink(const QByteArray &link, const std::stop_token &stop) const;
     /// Returns the name that the file got.
     Result<QByteArray> writeFile(const OutgoingMessage &message, const QByteArray &document);
+    /// Fails like renameTemporaryFile(), and so replaces no file of another message.
+    Result<void> createFile(const QByteArray &path, const QByteArray &document,
+                            const ConnectorMessage &message);
     Result<QByteArray> attach(const OutgoingMessage &message, const QByteArray &document) const;
 
     const QSet<QByteArray> m_fixedLinks; ///< The attribute values that no message can have chosen.

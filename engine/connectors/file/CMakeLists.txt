@@ -9,6 +9,7 @@ millrace_add_module(millrace_connector_file
         file_listing.cpp
         file_properties.cpp
         file_reader.cpp
+        file_readiness.cpp
         file_writer.cpp
         local_file_system.cpp
         partial_write.cpp

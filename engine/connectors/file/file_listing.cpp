@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
+#include "engine/net/files/temporary_file.h"
 
 #include <QRegularExpression>
 #include <QStringList>
@@ -27,6 +28,20 @@ QString patternOf(const QString &wildcards)
             pattern += QRegularExpression::escape(QString(c));
     }
     return pattern;
+}
+
+// Returns `name` with another extension of the same length and case, if its own marks it as
+// unfinished. WinSCP uploads to ".filepart", and many other programs to ".part".
+std::optional<QString> disguisedIfUnfinished(QString name)
+{
+    for (const char *suffix : {".filepart", ".part", temporarySuffix}) {
+        if (!name.endsWith(QLatin1String(suffix), Qt::CaseInsensitive))
+            continue;
+        for (qsizetype at = name.lastIndexOf(u'.') + 1; at < name.size(); ++at)
+            name[at] = QChar(name[at].unicode() + 1);
+        return name;
+    }
+    return std::nullopt;
 }
 
 void sortFiles(std::vector<FoundFile> &files, FileOrder order)
@@ -68,36 +83,44 @@ Result<NameFilter> NameFilter::wildcards(const QString &text)
 {
     QStringList patterns;
     for (const QString &part : text.split(QLatin1Char(',')))
-        patterns.append(patternOf(part.trimmed()));
-    return expression(u"(?s)"_s + patterns.join(QLatin1Char('|')));
+        patterns.append(u"(?s)"_s + patternOf(part.trimmed()));
+    return anyOf(patterns);
 }
 
 Result<NameFilter> NameFilter::expression(const QString &text)
 {
-    const Result<JavaRegex> pattern = JavaRegex::compile(text);
-    if (!pattern)
-        return Error{ErrorCode::Invalid,
-                     u"fileFilter is not a regular expression: %1 (%2)"_s.arg(
-                         text, pattern.error().message)};
-    return NameFilter(*pattern);
+    return anyOf({text});
+}
+
+Result<NameFilter> NameFilter::anyOf(const QStringList &expressions)
+{
+    NameFilter filter;
+    for (const QString &text : expressions) {
+        const Result<JavaRegex> pattern = JavaRegex::compile(text);
+        if (!pattern)
+            return Error{ErrorCode::Invalid,
+                         u"fileFilter is not a regular expression: %1 (%2)"_s.arg(
+                             text, pattern.error().message)};
+        filter.m_patterns.push_back(*pattern);
+    }
+    return filter;
 }
 
 bool NameFilter::matches(const QByteArray &name) const
 {
-    // If matching fails, the file is left alone.
-    const Result<bool> result = m_pattern.matches(fileNameText(name));
-    return result && *result;
-}
-
-bool ReadyCheck::passes(const FileState &state, Timestamp now) const
-{
-    return state.size >= minSize && state.size <= maxSize
-        && (minAge == 0 || now - state.modifiedMillis() >= minAge);
+    const QString text = fileNameText(name);
+    const std::optional<QString> disguised = disguisedIfUnfinished(text);
+    return std::ranges::any_of(m_patterns, [&](const JavaRegex &pattern) {
+        const auto accepts = [&pattern](const QString &candidate) {
+            const Result<bool> result = pattern.matches(candidate);
+            return result && *result; // If matching fails, the file is left alone.
+        };
+        return accepts(text) && !(disguised && accepts(*disguised));
+    });
 }
 
 Result<std::vector<FoundFile>> listFiles(FileSystem &fileSystem, const QByteArray &folder,
-                                         const NameFilter &filter, const ListingOptions &options,
-                                         Timestamp now)
+                                         const NameFilter &filter, const ListingOptions &options)
 {
     std::vector<FoundFile> all;
     std::vector<QByteArray> waiting = {folder}; // A stack.
@@ -125,7 +148,7 @@ Result<std::vector<FoundFile>> listFiles(FileSystem &fileSystem, const QByteArra
                     folders.push_back(file.path());
             } else if (!(options.dotFiles == DotFiles::Ignored && entry.name.startsWith('.'))
                        && filter.matches(entry.name)
-                       && (!entry.hasState || options.ready.passes(file.state, now))) {
+                       && (!entry.hasState || options.sizes.contains(file.state.size))) {
                 files.push_back(std::move(file));
             }
         }

@@ -35,21 +35,23 @@ public:
     /// Invalid if it is malformed.
     static Result<NameFilter> expression(const QString &text);
 
+    /// The name of an unfinished file, such as "a.hl7.part", matches only a pattern that asks for
+    /// its extension: "*.part" does, but neither "*" nor "a*".
     bool matches(const QByteArray &name) const;
 
 private:
-    explicit NameFilter(JavaRegex pattern) : m_pattern(std::move(pattern)) {}
-    JavaRegex m_pattern;
+    static Result<NameFilter> anyOf(const QStringList &expressions);
+
+    std::vector<JavaRegex> m_patterns;
 };
 
-/// The size (in bytes) and age that a file must have to be read.
-struct ReadyCheck
+/// The sizes that a file may have to be read, in bytes.
+struct FileSizes
 {
-    qint64 minSize = 0;
-    qint64 maxSize = std::numeric_limits<qint64>::max();
-    qint64 minAge = 0; ///< Milliseconds since the last modification.
+    qint64 minimum = 0;
+    qint64 maximum = std::numeric_limits<qint64>::max();
 
-    bool passes(const FileState &state, Timestamp now) const;
+    bool contains(qint64 size) const { return size >= minimum && size <= maximum; }
 };
 
 /// The ascending sort order within a folder.
@@ -65,13 +67,12 @@ struct ListingOptions
     Recursion recursion = Recursion::Off;
     DotFiles dotFiles = DotFiles::Ignored;
     FileOrder order = FileOrder::ByDate;
-    ReadyCheck ready;
+    FileSizes sizes;
 };
 
 /// Lists the matching files of `folder`, followed by those of its subfolders in name order. Fails
 /// if `folder` cannot be read, and for an outage. An unreadable subfolder is logged and skipped.
 Result<std::vector<FoundFile>> listFiles(FileSystem &fileSystem, const QByteArray &folder,
-                                         const NameFilter &filter, const ListingOptions &options,
-                                         Timestamp now);
+                                         const NameFilter &filter, const ListingOptions &options);
 
 } // namespace millrace

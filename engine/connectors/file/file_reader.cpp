@@ -37,9 +37,11 @@ constexpr char fileLogger[] = "connector.file";
 // A larger file cannot be one message.
 constexpr qint64 largestMessage = std::numeric_limits<qint32>::max();
 
-Timestamp now()
+FileReadiness::Moment currentMoment()
 {
-    return QDateTime::currentMSecsSinceEpoch();
+    using namespace std::chrono;
+    return {floor<milliseconds>(steady_clock::now().time_since_epoch()),
+            QDateTime::currentMSecsSinceEpoch()};
 }
 
 TemplateText templateAt(const PropertyTree &properties, QByteArrayView key)
@@ -76,30 +78,19 @@ Result<FileOrder> readOrder(const PropertyTree &properties)
                  u"sortBy is \"%1\", but it must be date, name or size"_s.arg(text)};
 }
 
-Result<ReadyCheck> readReadyCheck(const PropertyTree &properties)
+Result<FileSizes> readFileSizes(const PropertyTree &properties)
 {
     constexpr qint64 maxValue = std::numeric_limits<qint64>::max();
-    ReadyCheck ready;
-    ASSIGN_OR_RETURN(const qint64 minValue,
-                     readNumber(properties, "fileSizeMinimum", 0, 0, maxValue));
-    ready.minSize = minValue;
-    if (!properties.flag("ignoreFileSizeMaximum", true)) {
-        if (properties.trimmed("fileSizeMaximum").isEmpty())
-            return Error{ErrorCode::Invalid,
-                         u"fileSizeMaximum is empty, but it is required "
-                         "(ignoreFileSizeMaximum is false)"_s};
-        ASSIGN_OR_RETURN(const qint64 largest,
-                         readNumber(properties, "fileSizeMaximum", 0, 0, maxValue));
-        ready.maxSize = largest;
-    }
-
-    if (properties.flag("checkFileAge", true)) {
-        ASSIGN_OR_RETURN(
-            const qint64 age,
-            readNumber(properties, "fileAge", 1000, 0, std::numeric_limits<qint32>::max()));
-        ready.minAge = age;
-    }
-    return ready;
+    FileSizes sizes;
+    ASSIGN_OR_RETURN(sizes.minimum, readNumber(properties, "fileSizeMinimum", 0, 0, maxValue));
+    if (properties.flag("ignoreFileSizeMaximum", true))
+        return sizes;
+    if (properties.trimmed("fileSizeMaximum").isEmpty())
+        return Error{ErrorCode::Invalid,
+                     u"fileSizeMaximum is empty, but it is required "
+                     "(ignoreFileSizeMaximum is false)"_s};
+    ASSIGN_OR_RETURN(sizes.maximum, readNumber(properties, "fileSizeMaximum", 0, 0, maxValue));
+    return sizes;
 }
 
 Result<NameFilter> nameFilter(const QString &text, bool isExpression)
@@ -244,15 +235,17 @@ Result<FileReaderSettings> FileReaderSettings::from(const PropertyTree &properti
         s.form = ContentForm::Binary;
     }
 
-    const Result<FileOrder> order = readOrder(properties);
-    const Result<ReadyCheck> ready = readReadyCheck(properties);
-    if (!order || !ready)
-        return order ? ready.error() : order.error();
+    ASSIGN_OR_RETURN(s.listing.order, readOrder(properties));
+    ASSIGN_OR_RETURN(s.listing.sizes, readFileSizes(properties));
+    if (properties.flag("checkFileAge", true)) {
+        ASSIGN_OR_RETURN(
+            const qint64 age,
+            readNumber(properties, "fileAge", 1000, 0, std::numeric_limits<qint32>::max()));
+        s.fileAge = std::chrono::milliseconds(age);
+    }
     s.listing.recursion = properties.flag("directoryRecursion", false) ? Recursion::On
                                                                        : Recursion::Off;
     s.listing.dotFiles = properties.flag("ignoreDot", true) ? DotFiles::Ignored : DotFiles::Listed;
-    s.listing.order = *order;
-    s.listing.ready = *ready;
 
     const auto after = readAction(properties, "afterProcessingAction");
     const auto unread = readAction(properties, "errorReadingAction");
@@ -344,7 +337,8 @@ std::vector<PropertySpec> FileReader::propertySpecs()
          .defaultValue = "*",
          .label = SpecText::tr("Filename filter pattern"),
          .help = SpecText::tr("The files to read: comma-separated patterns with * and ?, or a "
-                              "regular expression that matches the whole name."),
+                              "regular expression that matches the whole name. Files that end in "
+                              ".part, .filepart or .tmp are read only if a pattern names that."),
          .use = PropertyUse::Template,
          .target = TemplateTarget::Line},
         {.key = "regex",
@@ -385,9 +379,9 @@ std::vector<PropertySpec> FileReader::propertySpecs()
         {.key = "moveToFileName",
          .defaultValue = "",
          .label = SpecText::tr("Move-to file name"),
-         .help = SpecText::tr("Leave empty to keep the original name. With a fixed or the original "
-                              "name, an existing file is replaced. With other variables in the "
-                              "name, a number is added instead."),
+         .help = SpecText::tr("Leave empty to keep the original name. If a file has that name "
+                              "already, a number is added. Only a name without variables "
+                              "replaces it."),
          .use = PropertyUse::Template,
          .shownWhenKey = "afterProcessingAction",
          .shownWhenValues = {move},
@@ -426,13 +420,12 @@ std::vector<PropertySpec> FileReader::propertySpecs()
          .defaultValue = "true",
          .label = SpecText::tr("Check file age"),
          .help = SpecText::tr(
-             "Skips recently modified files, which may still be incomplete, until a later poll.")},
+             "Waits until a file has stopped changing, because it may still be incomplete.")},
         {.key = "fileAge",
          .kind = PropertyKind::Duration,
          .defaultValue = "1000",
          .label = SpecText::tr("File age"),
-         .help = SpecText::tr(
-             "The minimum time since the file was last modified, in milliseconds."),
+         .help = SpecText::tr("How long a file must have been unchanged, in milliseconds."),
          .shownWhenKey = "checkFileAge",
          .shownWhenValues = {"true"},
          .validate = numberBetween(0, std::numeric_limits<qint32>::max())},
@@ -533,7 +526,7 @@ Result<std::unique_ptr<SourceConnector>> FileReader::create(ConnectorContext &co
 FileReader::FileReader(ConnectorContext &context, PollSchedule schedule,
                        FileReaderSettings settings, TextEncoding encoding)
     : PollingSource(context, std::move(schedule)), m_settings(std::move(settings)),
-      m_encoding(std::move(encoding))
+      m_encoding(std::move(encoding)), m_readiness(m_settings.fileAge)
 {}
 
 Result<void> FileReader::start()
@@ -568,15 +561,22 @@ Result<void> FileReader::poll(const std::stop_token &stop)
     ASSIGN_OR_RETURN(const auto filter,
                      nameFilter(QString::fromUtf8(*pattern), m_settings.filterIsExpression));
     m_files->setStopToken(stop);
-    ASSIGN_OR_RETURN(auto files, listFiles(*m_files, *folder, filter, m_settings.listing, now()));
+    ASSIGN_OR_RETURN(auto files, listFiles(*m_files, *folder, filter, m_settings.listing));
+    m_readiness.noteListing(files, currentMoment());
     forgetLeftoversBut(files);
     // A mere stop must not come between a message and its move, or the file would be read again.
     m_files->setStopToken(context().haltToken());
     m_missing.clear();
     m_stuck.clear();
     m_earlierOutages = std::exchange(m_outages, {});
-    m_lastPath = files.empty() ? QByteArray() : files.back().path();
-    RETURN_IF_ERROR(processAll(files, stop));
+    // The second round is for a server that lists its files differently than it describes them.
+    for (int round = 0; round < 2 && !files.empty(); ++round) {
+        std::vector<FoundFile> ready = awaitReady(std::move(files), stop);
+        m_lastPath = ready.empty() ? QByteArray() : ready.back().path();
+        m_changed.clear();
+        RETURN_IF_ERROR(processAll(ready, stop));
+        files = std::exchange(m_changed, {});
+    }
     m_files->setStopToken(stop);
     return reportUnreachable();
 }
@@ -608,6 +608,31 @@ Result<QByteArray> FileReader::openFolder()
     return location.folder;
 }
 
+// Returns those of `files` that are ready unless they have changed. All are judged at one moment,
+// because a later one could otherwise become ready in time to overtake an earlier one.
+std::vector<FoundFile> FileReader::awaitReady(std::vector<FoundFile> files,
+                                              const std::stop_token &stop)
+{
+    pauseUnlessPollIsDue(m_readiness.timeToNextLook(files, currentMoment()), stop);
+    const FileReadiness::Moment now = currentMoment();
+    std::erase_if(files, [&](const FoundFile &file) {
+        return stop.stop_requested() || m_readiness.timeLeft(file.path(), now).count() > 0;
+    });
+    return files;
+}
+
+// Returns whether `file` must wait for a program that has it open. Reports one that seems to hang.
+bool FileReader::awaitsWriter(const FoundFile &file)
+{
+    constexpr std::chrono::minutes patience(5);
+    const bool staysInPlace = m_settings.afterProcessing.action == FileAction::None;
+    if (staysInPlace || !m_files->isOpenForWriting(file.path()))
+        return false;
+    if (m_readiness.timeUnchanged(file.path(), currentMoment()) >= patience)
+        failed(file, u"it is not read until the program that writes it has closed it"_s);
+    return true;
+}
+
 // Returns the index of the first file from `index` on that is still ready, or files.size().
 // Refreshes that file's state.
 Result<size_t> FileReader::nextReady(std::vector<FoundFile> &files, size_t index)
@@ -621,11 +646,17 @@ Result<size_t> FileReader::nextReady(std::vector<FoundFile> &files, size_t index
             failed(file, entry.error().message);
         else if (!entry)
             m_missing.insert(file.path());
-        if (entry && !entry->isFolder && m_settings.listing.ready.passes(entry->state, now())) {
-            file.state = entry->state;
-            file.variables.insert(entry->variables);
+        if (!entry || entry->isFolder || !m_settings.listing.sizes.contains(entry->state.size))
+            continue;
+
+        file.state = entry->state;
+        file.variables.insert(entry->variables);
+        const FileReadiness::Moment now = currentMoment();
+        m_readiness.noteState(file.path(), file.state, now);
+        if (m_readiness.timeLeft(file.path(), now).count() > 0)
+            m_changed.push_back(file);
+        else if (!awaitsWriter(file))
             break;
-        }
     }
     return index;
 }
@@ -763,8 +794,13 @@ Result<void> FileReader::process(const FoundFile &file, const ValueMap &sourceMa
                                  : takeWhole(file, sourceMap);
         if (!how)
             return how.error();
-        if (!*how)
+        if (!*how) {
+            // The position in a version that has been replaced is of no further use.
+            const QString version = m_files->fingerprint(file.path(), file.state);
+            if (hasInputId && !version.isEmpty() && version != inputId)
+                context().forgetInput(inputId);
             return {};
+        }
         applyAction(file, **how, sourceMap);
 
         // A broken batch that stays keeps its position, or each poll would repeat its first part.
@@ -955,6 +991,11 @@ void FileReader::applyAction(const FoundFile &file, const AfterProcessingAction 
         return;
 
     const QByteArray path = file.path();
+    if (m_files->isOpenForWriting(path)) { // Whatever it writes next would be lost.
+        m_leftovers[path] = {file.state, &how, sourceMap};
+        return;
+    }
+
     const Result<FileEntry> current = m_files->entryAt(path);
     const bool hasGrown = current && current->state.identity == file.state.identity
         && current->state.size > file.state.size;
@@ -982,6 +1023,7 @@ void FileReader::applyAction(const FoundFile &file, const AfterProcessingAction 
                                                 : move(file, how, sourceMap);
     if (done) {
         m_stuck.erase(path);
+        m_readiness.forget(path);
         return;
     }
 
@@ -1013,11 +1055,9 @@ Result<void> FileReader::move(const FoundFile &file, const AfterProcessingAction
         target.name = withBytesOfName(*name, file.name);
     RETURN_IF_ERROR(checkPath(target.path()));
     if (name && lastPathSegment(target.name).size() <= NAME_MAX) {
-        // A file that has failed may be the only copy of its messages.
-        const bool hasFailed = &how != &m_settings.afterProcessing;
-        return hasFailed || isTargetMeantToDiffer(how, target)
-            ? moveWithoutReplacing(file, target)
-            : m_files->move(file.path(), target.path());
+        return isMeantToReplace(how, target)
+            ? m_files->move(file.path(), target.path(), ExistingFile::Replace)
+            : moveWithoutReplacing(file, target, how);
     }
 
     // Retrying cannot help, and a file that stays is delivered again after a restart.
@@ -1029,29 +1069,28 @@ Result<void> FileReader::move(const FoundFile &file, const AfterProcessingAction
     constexpr qsizetype keptCharacters = 64;
     target.name = fileNameText(file.name).left(keptCharacters).toUtf8() + '.'
         + QUuid::createUuid().toByteArray(QUuid::Id128);
-    return m_files->move(file.path(), target.path());
+    return m_files->move(file.path(), target.path(), ExistingFile::Keep);
 }
 
-// A fixed name is meant to be replaced, and so is an earlier version of the same input file.
-bool FileReader::isTargetMeantToDiffer(const AfterProcessingAction &how,
-                                       const FoundFile &target) const
+// Only a fixed name says that the latest file is all that is wanted. But a file that has failed may
+// be the only copy of its messages.
+bool FileReader::isMeantToReplace(const AfterProcessingAction &how, const FoundFile &target) const
 {
-    const ScriptMaps maps = context().sharedMaps();
     const QByteArray &name = how.name.source();
     const QByteArray &folder = how.folder.source();
+    if (&how != &m_settings.afterProcessing || name.isEmpty())
+        return false;
 
     // An unset variable stays in the text as $id or ${id}, but $!{id} leaves no trace.
     static const QRegularExpression variable(uR"(\$[{A-Za-z])"_s);
     const bool folderMayLackValue = QString::fromUtf8(target.folder).contains(variable)
         || folder.contains("$!");
-    if (!variesOnlyWithInputName(name, maps) || folderMayLackValue || followsTimeOfDay(folder))
-        return true;
-
-    const bool mergesFolders = m_settings.listing.recursion == Recursion::On && !folder.isEmpty();
-    return mergesFolders && (name.isEmpty() || !isFixedName(name, maps));
+    return isFixedName(name, context().sharedMaps()) && !followsTimeOfDay(name)
+        && !folderMayLackValue && !followsTimeOfDay(folder);
 }
 
-Result<void> FileReader::moveWithoutReplacing(const FoundFile &file, FoundFile target)
+Result<void> FileReader::moveWithoutReplacing(const FoundFile &file, FoundFile target,
+                                              const AfterProcessingAction &how)
 {
     const bool staysInPlace = target.name == file.name
         && m_files->folderIdentity(target.folder) == m_files->folderIdentity(file.folder);
@@ -1072,7 +1111,10 @@ Result<void> FileReader::moveWithoutReplacing(const FoundFile &file, FoundFile t
     const QByteArray wanted = std::exchange(target.name, choice.name);
     RETURN_IF_ERROR(checkPath(target.path()));
 
-    if (const Result<void> moved = m_files->move(file.path(), target.path()); !moved) {
+    const Result<void> moved = m_files->move(file.path(), target.path(), ExistingFile::Keep);
+    if (!moved && moved.error().code == ErrorCode::Conflict)
+        return moved; // The next poll chooses another name.
+    if (!moved) {
         // If the file was copied but not deleted, each retry would leave another copy.
         const Result<FileEntry> original = m_files->entryAt(file.path());
         const Result<FileEntry> copy = m_files->entryAt(target.path());
@@ -1081,7 +1123,9 @@ Result<void> FileReader::moveWithoutReplacing(const FoundFile &file, FoundFile t
             (void)m_files->remove(target.path());
         return moved;
     }
-    if (target.name != wanted)
+    // It is ordinary for a sender to use a name again.
+    if (target.name != wanted
+        && !variesOnlyWithInputName(how.name.source(), context().sharedMaps()))
         reportOtherName(file, target);
     return {};
 }

@@ -3,7 +3,7 @@
 
 #include "engine/channel/spi/connector_type.h"
 #include "engine/channel/spi/polling_source.h"
-#include "engine/connectors/file/file_listing.h"
+#include "engine/connectors/file/file_readiness.h"
 #include "engine/connectors/file/remote_location.h"
 #include "engine/text/charset.h"
 
@@ -30,6 +30,7 @@ struct FileReaderSettings
     TemplateText filter;
     bool filterIsExpression = false;
     ListingOptions listing;
+    std::chrono::milliseconds fileAge = {}; ///< Zero if it is not checked.
     AfterProcessingAction afterProcessing;
     AfterProcessingAction errorReading;
     std::optional<AfterProcessingAction> errorResponse; ///< Unset means `afterProcessing`.
@@ -81,6 +82,8 @@ private:
 
     /// Sets m_files and m_remote, and returns the folder to read.
     Result<QByteArray> openFolder();
+    std::vector<FoundFile> awaitReady(std::vector<FoundFile> files, const std::stop_token &stop);
+    bool awaitsWriter(const FoundFile &file);
     Result<void> processAll(std::vector<FoundFile> &files, const std::stop_token &stop);
     Result<size_t> nextReady(std::vector<FoundFile> &files, size_t index);
     Result<void> reportUnreachable();
@@ -105,14 +108,17 @@ private:
                      const ValueMap &sourceMap);
     Result<void> move(const FoundFile &file, const AfterProcessingAction &how,
                       const ValueMap &sourceMap);
-    bool isTargetMeantToDiffer(const AfterProcessingAction &how, const FoundFile &target) const;
-    Result<void> moveWithoutReplacing(const FoundFile &file, FoundFile target);
+    bool isMeantToReplace(const AfterProcessingAction &how, const FoundFile &target) const;
+    Result<void> moveWithoutReplacing(const FoundFile &file, FoundFile target,
+                                      const AfterProcessingAction &how);
     void reportOtherName(const FoundFile &file, const FoundFile &target);
     void forgetLeftoversBut(const std::vector<FoundFile> &files);
     void failed(const FoundFile &file, const QString &why);
 
     const FileReaderSettings m_settings;
     const TextEncoding m_encoding;
+    FileReadiness m_readiness;
+    std::vector<FoundFile> m_changed; ///< Seemed ready, but differed when they were examined.
     std::unique_ptr<FileSystem> m_files; ///< Set only during a poll.
     std::optional<RemoteLocation> m_remote; ///< Of the current poll, unless it is local.
     std::map<QByteArray, Leftover> m_leftovers; ///< By path. Polling thread only.

@@ -8,10 +8,12 @@
 #include "engine/connectors/file/local_file_system.h"
 #include "engine/connectors/file/remote_location.h"
 #include "engine/connectors/file/remote_writer.h"
+#include "engine/connectors/file_failure.h"
 #include "engine/connectors/file_names.h"
 #include "engine/connectors/folder_warning.h"
 #include "engine/connectors/local_file.h"
 #include "engine/connectors/name_pattern.h"
+#include "engine/connectors/retry_properties.h"
 #include "engine/connectors/send_failure.h"
 #include "engine/connectors/setting_rules.h"
 #include "engine/connectors/shared_properties.h"
@@ -72,6 +74,12 @@ bool joinsBinaryFiles(const PropertyTree &settings)
 QString outputPath(const PropertyTree &settings, const QByteArray &name)
 {
     return QString::fromUtf8(joinPath(settings.trimmed("host").toUtf8(), name));
+}
+
+QByteArray temporaryPathFor(const QByteArray &path, const OutgoingMessage &message)
+{
+    const bool overwrites = !message.properties->flag("errorOnExists", false);
+    return temporaryPathOf(path, overwrites ? QByteArray() : temporaryTagOf(*message.message));
 }
 
 Result<QByteArray> nativeOutputPath(const PropertyTree &settings, const QByteArray &name,
@@ -177,48 +185,40 @@ private:
     SendResult &m_failure;
 };
 
-// A file that is open for appending. Thread-safe.
-class FileWriter::OpenFile
+// What the appends to one file share. Thread-safe.
+class FileWriter::AppendedFile
 {
 public:
-    static Result<std::shared_ptr<OpenFile>> open(const QByteArray &path)
-    {
-        Result<File> file = File::openForWriting(path, O_APPEND);
-        if (!file)
-            return file.error();
-        struct stat status = {};
-        if (fstat(file->fd(), &status) != 0)
-            return fileError("cannot examine", path);
-        return std::make_shared<OpenFile>(path, std::move(file).value(), status);
-    }
-
-    OpenFile(QByteArray path, File file, const struct stat &status)
-        : m_path(std::move(path)), m_file(std::move(file)), m_device(status.st_dev),
-          m_inode(status.st_ino)
+    // `file` is open for writing, and has this `status`.
+    AppendedFile(QByteArray path, const File &file, const struct stat &status)
+        : m_path(std::move(path)),
+          m_anchor(S_ISREG(status.st_mode) ? ::open(m_path.constData(), O_PATH | O_CLOEXEC)
+                                           : ::fcntl(file.fd(), F_DUPFD_CLOEXEC, 0)),
+          m_device(status.st_dev), m_inode(status.st_ino)
     {}
 
-    // Whether `path` still names this file, and the file is usable.
-    bool isAt(const QByteArray &path) const
+    // Whether `path`, which has this `status`, still names this file, and the file is usable.
+    bool isAt(const QByteArray &path, const struct stat &status) const
     {
-        struct stat status = {};
-        return !m_hasSyncFailed && path == m_path && ::stat(path.constData(), &status) == 0
-            && status.st_dev == m_device && status.st_ino == m_inode;
+        return !m_hasSyncFailed && path == m_path && status.st_dev == m_device
+            && status.st_ino == m_inode;
     }
 
-    Result<void> append(const Output &content, Durability durability, PartialWriteRecord &record)
+    Result<void> append(const File &file, const Output &content, Durability durability,
+                        PartialWriteRecord &record)
     {
         std::unique_lock lock(m_mutex);
         qint64 written = 0;
-        const off_t start = lseek(m_file.fd(), 0, SEEK_END);
+        const off_t start = lseek(file.fd(), 0, SEEK_END);
         Result<void> outcome = content.writeTo(
-            {m_file, m_path, record, PartialWriteRecord::Extent::EndOfFile, start}, written);
+            {file, m_path, record, PartialWriteRecord::Extent::EndOfFile, start}, written);
         if (outcome && durability == Durability::Relaxed)
             return outcome;
 
         if (outcome) {
             ++m_appended;
             lock.unlock();
-            outcome = sync();
+            outcome = sync(file);
             if (outcome)
                 return outcome;
             lock.lock();
@@ -227,15 +227,15 @@ public:
         // The message will be retried, so remove it unless another writer has appended too.
         struct stat status = {};
         if (written > 0
-            && (fstat(m_file.fd(), &status) != 0 || status.st_size != start + written
-                || ftruncate(m_file.fd(), start) != 0))
+            && (fstat(file.fd(), &status) != 0 || status.st_size != start + written
+                || ftruncate(file.fd(), start) != 0))
             content.failure() = SendResult::MayHaveArrived;
         return outcome;
     }
 
 private:
     // Makes the earlier appends durable. Threads that wait at the same time share one sync.
-    Result<void> sync()
+    Result<void> sync(const File &file)
     {
         const qint64 needed = m_appended;
         const std::lock_guard lock(m_syncMutex);
@@ -246,7 +246,7 @@ private:
             return m_lastSync;
         const qint64 covered = m_appended;
         const QString path = QFile::decodeName(m_path);
-        m_lastSync = syncDescriptor(m_file.fd(), path);
+        m_lastSync = syncDescriptor(file.fd(), path);
         if (m_lastSync && m_synced == 0)
             m_lastSync = syncFolderOf(path);
         if (m_lastSync)
@@ -258,7 +258,7 @@ private:
 
     const QByteArray m_path;
     std::mutex m_mutex; // Keeps partial writes of different messages from interleaving.
-    const File m_file;
+    const File m_anchor; // Keeps the inode from being reused, and a pipe from ending.
     const dev_t m_device;
     const ino_t m_inode;
     std::atomic<qint64> m_appended = 0; // Counts the durable appends.
@@ -310,6 +310,7 @@ ConnectorType FileWriter::descriptor()
     type.settingRules.push_back({.keys = {"temporary"},
                                  .values = noTemporaryFileToAppend,
                                  .completesKeys = {"outputAppend"}});
+    addGiveUpSetting(type);
     addRemoteSchemes(type);
     return type;
 }
@@ -371,8 +372,8 @@ std::vector<PropertySpec> FileWriter::propertySpecs()
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
          .label = SpecText::tr("Create temp file"),
-         .help = SpecText::tr("Writes to a temporary file and renames it when complete. Always "
-                              "overwrites; never appends.")},
+         .help = SpecText::tr("Writes to a file that ends in .tmp, and renames it when complete. "
+                              "Never appends.")},
         {.key = "binary",
          .kind = PropertyKind::Flag,
          .defaultValue = "false",
@@ -486,14 +487,8 @@ Response FileWriter::send(const OutgoingMessage &message, std::stop_token stop)
     const Result<QByteArray> written = m_urlPrefix.isEmpty()
         ? writeLocally(message, content)
         : writeRemotely(message, content, stop);
-    if (!written) {
-        const ErrorCode code = written.error().code;
-        const bool isFinal = code == ErrorCode::Invalid || code == ErrorCode::Corrupt;
-        const Response failure = sendFailure(isFinal ? MessageStatus::Error : MessageStatus::Queued,
-                                             result, transport, u"Error writing file"_s,
-                                             written.error().message);
-        return code == ErrorCode::Corrupt ? withoutRetry(failure) : failure;
-    }
+    if (!written)
+        return fileFailure(message, written.error(), result, transport, u"Error writing file"_s);
     Response response;
     response.statusMessage = u"File successfully written: "_s + m_urlPrefix
         + reportedPath(context().limits(), outputPath(*message.properties, *written));
@@ -523,20 +518,21 @@ Result<QByteArray> FileWriter::writeLocally(const OutgoingMessage &message, cons
                      chooseName(message, content, paths, *folder));
     ASSIGN_OR_RETURN(const QByteArray nativePath, nativeOutputPath(settings, choice.name, paths));
 
-    // The path of the open file was checked when it was opened.
-    const std::shared_ptr<OpenFile> open = appends(settings) ? openFileAt(nativePath) : nullptr;
-    Result<void> allowed = open ? Result<void>() : context().limits().checkPath(nativePath);
+    // The path of the last file has been checked already.
+    const bool isChecked = appends(settings) && wasLastAppendedTo(nativePath);
+    Result<void> allowed = isChecked ? Result<void>() : context().limits().checkPath(nativePath);
     if (allowed && settings.flag("temporary", false))
-        allowed = context().limits().checkPath(nativePath + ".tmp");
+        allowed = context().limits().checkPath(temporaryPathFor(nativePath, message));
     if (!allowed)
         return Error{ErrorCode::Invalid, allowed.error().message};
-    const Result<void> written = open ? open->append(content, message.durability, m_partialWrite)
-                                      : write(nativePath, content, message, choice);
+    const Result<void> written = write(nativePath, content, message, choice);
     if (written)
         return choice.name;
     if (written.error().code == ErrorCode::Corrupt)
         return written.error();
-    const bool isFinal = isUnusableName(*folder, settings.string("outputPattern"), u".tmp"_s);
+    const bool isFinal = isUnusableName(*folder, settings.string("outputPattern"));
+    if (!isFinal && written.error().code == ErrorCode::Conflict)
+        return written.error();
     return Error{isFinal ? ErrorCode::Invalid : ErrorCode::Io, written.error().message};
 }
 
@@ -586,9 +582,7 @@ Result<void> FileWriter::write(const QByteArray &path, const Output &content,
             if (!isTemporary)
                 break;
             [[fallthrough]]; // A temporary file is renamed only when it is complete.
-        case WriteClaims::Progress::Foreign:
-            errno = EEXIST;
-            return fileError(isTemporary ? "cannot write" : "cannot open", path);
+        case WriteClaims::Progress::Foreign: return existingFileError(path);
         case WriteClaims::Progress::Complete:
             content.failure() = SendResult::MayHaveArrived;
             return durability == Durability::Durable ? syncFile(QFile::decodeName(path))
@@ -601,7 +595,7 @@ Result<void> FileWriter::write(const QByteArray &path, const Output &content,
         if (isNew)
             m_claims.remove(path);
     });
-    const QByteArray target = isTemporary ? path + ".tmp" : path;
+    const QByteArray target = isTemporary ? temporaryPathFor(path, message) : path;
     ASSIGN_OR_RETURN(const File file, File::openForWriting(target, flags));
     qint64 size = 0;
     Result<void> written = content.writeTo(
@@ -613,8 +607,13 @@ Result<void> FileWriter::write(const QByteArray &path, const Output &content,
         ::unlink(target.constData());
         return written;
     }
-    if (isTemporary && ::rename(target.constData(), path.constData()) != 0)
-        return fileError("cannot rename to", path);
+    if (isTemporary) {
+        const Result<void> renamed = renameTemporaryFile(
+            target, path, isNew ? ExistingFile::Keep : ExistingFile::Replace, withoutTemporaryFile);
+        if (!renamed && renamed.error().code == ErrorCode::Corrupt)
+            content.failure() = SendResult::MayHaveArrived;
+        RETURN_IF_ERROR(renamed);
+    }
     content.failure() = SendResult::MayHaveArrived; // The file can be collected from now on.
     lock.unlock();
     if (durability == Durability::Durable)
@@ -642,29 +641,29 @@ WriteClaims::Progress FileWriter::earlierProgress(const QByteArray &path, const 
                  : WriteClaims::Progress::Foreign;
 }
 
-std::shared_ptr<FileWriter::OpenFile> FileWriter::openFileAt(const QByteArray &path)
+bool FileWriter::wasLastAppendedTo(const QByteArray &path)
 {
-    std::unique_lock lock(m_mutex);
-    const std::shared_ptr<OpenFile> file = m_last;
-    lock.unlock();
-    return file && file->isAt(path) ? file : nullptr;
+    struct stat status = {};
+    if (::stat(path.constData(), &status) != 0)
+        return false;
+    const std::lock_guard lock(m_mutex);
+    return m_last && m_last->isAt(path, status);
 }
 
 Result<void> FileWriter::append(const QByteArray &path, const Output &content,
                                 Durability durability)
 {
-    std::shared_ptr<OpenFile> file;
-    {
-        const std::lock_guard lock(m_mutex);
-        if (!m_last || !m_last->isAt(path)) {
-            Result<std::shared_ptr<OpenFile>> opened = OpenFile::open(path);
-            if (!opened)
-                return opened.error();
-            m_last = std::move(opened).value();
-        }
-        file = m_last;
-    }
-    return file->append(content, durability, m_partialWrite);
+    ASSIGN_OR_RETURN(const File file, File::openForWriting(path, O_APPEND));
+    struct stat status = {};
+    if (fstat(file.fd(), &status) != 0)
+        return fileError("cannot examine", path);
+
+    std::unique_lock lock(m_mutex);
+    if (!m_last || !m_last->isAt(path, status))
+        m_last = std::make_shared<AppendedFile>(path, file, status);
+    const std::shared_ptr<AppendedFile> shared = m_last;
+    lock.unlock();
+    return shared->append(file, content, durability, m_partialWrite);
 }
 
 } // namespace millrace

@@ -20,8 +20,8 @@ class RemoteWriter;
 ///
 /// If the message requires it, a local file and its folder are synced before send() returns.
 ///
-/// send() is thread-safe, and appends do not interleave. The last file appended to stays open and
-/// is reopened if it is removed or rotated.
+/// send() is thread-safe, and appends do not interleave. A file is open only while it is written,
+/// because readers wait for that to end.
 class FileWriter : public DestinationConnector
 {
 public:
@@ -42,7 +42,7 @@ private:
     static Result<std::unique_ptr<DestinationConnector>> create(ConnectorContext &context);
 
     class Output;
-    class OpenFile;
+    class AppendedFile;
 
     /// These return the name that the file got. They fail with Invalid if retrying cannot help.
     Result<QByteArray> writeLocally(const OutgoingMessage &message, const Output &content);
@@ -55,7 +55,7 @@ private:
     /// Returns how much of the existing file `path` an earlier attempt at `message` wrote.
     WriteClaims::Progress earlierProgress(const QByteArray &path, const Output &content,
                                           const ConnectorMessage &message);
-    std::shared_ptr<OpenFile> openFileAt(const QByteArray &path);
+    bool wasLastAppendedTo(const QByteArray &path);
     Result<void> append(const QByteArray &path, const Output &content, Durability durability);
 
     const TextEncoding m_encoding;
@@ -65,7 +65,7 @@ private:
     OutputNames m_names;
 
     std::mutex m_mutex;
-    std::shared_ptr<OpenFile> m_last; ///< The last file appended to. Guarded by m_mutex.
+    std::shared_ptr<AppendedFile> m_last; ///< The last file appended to. Guarded by m_mutex.
     std::shared_ptr<RemoteWriter> m_remote; ///< Null unless started. Guarded by m_mutex.
     std::mutex m_replaceMutex; ///< Keeps two sends from sharing a temporary file.
 };

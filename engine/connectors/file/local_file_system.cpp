@@ -2,6 +2,7 @@
 #include "engine/connectors/file/local_file_system.h"
 
 #include "engine/base/literals.h"
+#include "engine/connectors/file/partial_write.h"
 #include "engine/connectors/local_file.h"
 
 #include <QCryptographicHash>
@@ -17,34 +18,40 @@ namespace millrace {
 
 namespace {
 
-FileState stateFrom(const struct stat &status)
-{
-    return {status.st_size, status.st_mtim.tv_sec * 1'000'000'000LL + status.st_mtim.tv_nsec,
-            QByteArray::number(quint64(status.st_dev)) + ':'
-                + QByteArray::number(quint64(status.st_ino))};
-}
-
 bool isFileOrFolder(const struct stat &status)
 {
     return S_ISREG(status.st_mode) || S_ISDIR(status.st_mode);
 }
 
+Error changedWhileRead(const QByteArray &path)
+{
+    return {ErrorCode::Busy, QFile::decodeName(path) + u" was changed while it was read"_s};
+}
+
 class FileSource final : public ByteSource
 {
 public:
-    FileSource(File file, QByteArray path) : m_file(std::move(file)), m_path(std::move(path)) {}
+    FileSource(File file, QByteArray path, FileState state)
+        : m_file(std::move(file)), m_path(std::move(path)), m_state(std::move(state))
+    {}
 
     Result<qsizetype> read(char *buffer, qsizetype size) override
     {
         const qsizetype length = m_file.read(buffer, size);
-        if (length < 0)
+        struct stat status = {};
+        if (length < 0 || fstat(m_file.fd(), &status) != 0)
             return fileError("cannot read", m_path);
+        // A log that keeps growing can be read up to its last message, which may be unfinished.
+        const bool isBeforeNewEnd = status.st_size > m_state.size && length > 0;
+        if (fileStateOf(status) != m_state && !isBeforeNewEnd)
+            return changedWhileRead(m_path);
         return length;
     }
 
 private:
     const File m_file;
     const QByteArray m_path;
+    const FileState m_state;
 };
 
 } // namespace
@@ -69,7 +76,7 @@ Result<std::vector<FileEntry>> LocalFileSystem::list(const QByteArray &folder)
         if (name == "." || name == "..")
             continue;
         if (examine(0) && isFileOrFolder(status))
-            entries.push_back({name, S_ISDIR(status.st_mode), stateFrom(status)});
+            entries.push_back({name, S_ISDIR(status.st_mode), fileStateOf(status)});
         else if (!examine(AT_SYMLINK_NOFOLLOW))
             entries.push_back(
                 {.name = name, .isFolder = found->d_type == DT_DIR, .hasState = false});
@@ -92,7 +99,12 @@ Result<FileEntry> LocalFileSystem::entryAt(const QByteArray &path)
     struct stat status = {};
     if (::stat(path.constData(), &status) != 0 || !isFileOrFolder(status))
         return Error{ErrorCode::NotFound, u"there is no file "_s + QFile::decodeName(path)};
-    return FileEntry{.isFolder = S_ISDIR(status.st_mode), .state = stateFrom(status)};
+    return FileEntry{.isFolder = S_ISDIR(status.st_mode), .state = fileStateOf(status)};
+}
+
+bool LocalFileSystem::isOpenForWriting(const QByteArray &path)
+{
+    return millrace::isOpenForWriting(path);
 }
 
 // The device number is left out because it can change at a reboot.
@@ -103,7 +115,7 @@ QString LocalFileSystem::fingerprint(const QByteArray &path, const FileState &) 
         return {};
     QByteArray identity = path;
     for (const qint64 number :
-         {qint64(status.st_ino), qint64(status.st_size), stateFrom(status).modified,
+         {qint64(status.st_ino), qint64(status.st_size), fileStateOf(status).modified,
           qint64(status.st_ctim.tv_sec), qint64(status.st_ctim.tv_nsec)})
         identity += ' ' + QByteArray::number(number);
     return QString::fromLatin1(
@@ -124,25 +136,26 @@ Result<QByteArray> LocalFileSystem::read(const QByteArray &path, const FileState
         length += count;
     }
     struct stat status = {};
-    if (length != state.size || fstat(opened.fd(), &status) != 0 || stateFrom(status) != state)
-        return Error{ErrorCode::Busy,
-                     QFile::decodeName(path) + u" was changed while it was read"_s};
+    if (length != state.size || fstat(opened.fd(), &status) != 0 || fileStateOf(status) != state)
+        return changedWhileRead(path);
     content.truncate(length);
     return content;
 }
 
-Result<std::unique_ptr<ByteSource>> LocalFileSystem::open(const QByteArray &path, const FileState &)
+Result<std::unique_ptr<ByteSource>> LocalFileSystem::open(const QByteArray &path,
+                                                          const FileState &state)
 {
     Result<File> opened = File::openForReading(path);
     if (!opened)
         return opened.error();
     return std::unique_ptr<ByteSource>(
-        std::make_unique<FileSource>(std::move(opened).value(), path));
+        std::make_unique<FileSource>(std::move(opened).value(), path, state));
 }
 
-Result<void> LocalFileSystem::move(const QByteArray &from, const QByteArray &to)
+Result<void> LocalFileSystem::move(const QByteArray &from, const QByteArray &to,
+                                   ExistingFile existing)
 {
-    return moveFile(from, to);
+    return moveFile(from, to, existing);
 }
 
 Result<void> LocalFileSystem::remove(const QByteArray &path)

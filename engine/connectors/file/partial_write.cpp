@@ -62,10 +62,10 @@ qint64 verifiedBytes(QFile &record, QFile &file)
 
 // Makes others wait to open the file, where the system has leases. Returns false if it is already
 // open in a way that conflicts with `type`.
-bool leaseFile(const QFile &file, int type)
+bool leaseFile(int descriptor, int type)
 {
-    ::fcntl(file.handle(), F_SETSIG, SIGURG); // Unlike SIGIO, this does not end the process.
-    return ::fcntl(file.handle(), F_SETLEASE, type) == 0 || errno != EAGAIN;
+    ::fcntl(descriptor, F_SETSIG, SIGURG); // Unlike SIGIO, this does not end the process.
+    return ::fcntl(descriptor, F_SETLEASE, type) == 0 || errno != EAGAIN;
 }
 
 // Returns whether there was a fragment.
@@ -81,14 +81,14 @@ Result<bool> removeFragment(QFile &record, const PartialWriteHeader &header, con
     const qint64 own = verifiedBytes(record, file);
     if (own >= header.size)
         return false;
-    if (!leaseFile(file, F_RDLCK))
+    if (!leaseFile(file.handle(), F_RDLCK))
         return Error{ErrorCode::Busy, u"another program is writing to the file"_s};
 
     file.close();
     if (!file.open(QIODevice::ReadWrite | QIODevice::ExistingOnly))
         return Error{ErrorCode::Io, file.errorString()};
 
-    leaseFile(file, F_WRLCK); // A reader prevents this, but adds no bytes.
+    leaseFile(file.handle(), F_WRLCK); // A reader prevents this, but adds no bytes.
     if (file.size() != header.offset + own)
         return Error{ErrorCode::Busy, u"the file has been changed since"_s};
 
@@ -144,8 +144,10 @@ bool isOpenForWriting(const QByteArray &path)
     // A share refuses a lease unless the server has delegated the file, even if nobody writes.
     if (isOnNetworkShare(path))
         return false;
-    QFile file(QFile::decodeName(path));
-    return file.open(QIODevice::ReadOnly) && !leaseFile(file, F_RDLCK);
+    const File file(::open(path.constData(), O_RDONLY | O_CLOEXEC | O_NONBLOCK));
+    if (file.fd() < 0) // A file server may hold a lease for a client that writes.
+        return errno == EWOULDBLOCK;
+    return !leaseFile(file.fd(), F_RDLCK);
 }
 
 PartialWriteRecord::Scope::Scope(PartialWriteRecord &record, const QByteArray &path, Extent extent,

@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/stoppable_sleep.h"
 #include "engine/connectors/file/remote_location.h"
+#include "engine/net/files/temporary_file.h"
 
 #include <QDir>
 #include <QHash>
@@ -25,13 +26,15 @@ FileUpload uploadFor(const RemoteFileSystem &files, const OutgoingMessage &messa
         file.mode = UploadMode::Create;
     else if (message.properties->flag("outputAppend", true) && !file.usesTemporaryFile)
         file.mode = files.canAppend() ? UploadMode::Append : UploadMode::Create;
+    if (file.mode == UploadMode::Create)
+        file.temporaryTag = temporaryTagOf(*message.message);
     return file;
 }
 
 // A sender may have chosen the name, and retrying it would block the queue forever.
 bool isUnusableRemoteName(FileSystem &files, const QByteArray &folder, const QByteArray &name)
 {
-    if (lastPathSegment(name + ".tmp").size() > NAME_MAX)
+    if (lastPathSegment(name).size() + temporaryNameExcess > NAME_MAX)
         return true;
     for (QByteArray part = name; parentPath(part) != part; part = parentPath(part)) {
         const Result<FileEntry> entry = files.entryAt(joinPath(folder, part));
@@ -135,6 +138,8 @@ Result<QByteArray> RemoteWriter::write(const OutgoingMessage &message, const QBy
     if (!written) {
         const bool isFinal = !files->isOutage(written.error())
             && isUnusableRemoteName(*files, location->folder, name);
+        if (!isFinal && written.error().code == ErrorCode::Conflict)
+            return written.error();
         return Error{isFinal ? ErrorCode::Invalid : ErrorCode::Io, written.error().message};
     }
     if (!written->isEmpty())
@@ -246,6 +251,8 @@ Result<ValueMap> RemoteWriter::uploadClaimed(RemoteFileSystem &files, const QByt
     const QByteArray target = claimTarget(files, path);
     m_claims.add(target, message, offset, Blob(file.content));
     const Result<ValueMap> written = uploadFile(files, path, file, sendResult);
+    if (!written && written.error().code == ErrorCode::Conflict)
+        m_claims.remove(target);
     if (written || !*file.wasKeptOut)
         return written;
 
@@ -271,13 +278,14 @@ Result<ValueMap> RemoteWriter::create(RemoteFileSystem &files, const QByteArray 
         // A temporary file is renamed only when it is complete.
         if (progress == WriteClaims::Progress::Foreign
             || (progress == WriteClaims::Progress::Partial && file.usesTemporaryFile))
-            return Error{ErrorCode::Invalid, u"the file already exists"_s};
+            return existingFileError();
         if (progress == WriteClaims::Progress::Complete)
             return ValueMap();
         if (existing->state.size == 0)
             warnOfInterruptedWrite(file, "interrupted-write/empty"_code, path);
         file.mode = UploadMode::Replace;
-    } else if (existing.error().code != ErrorCode::NotFound) {
+    } else if (files.isOutage(existing.error()) || existing.error().code == ErrorCode::Busy) {
+        // A drop folder refuses the look instead, and then the exclusive write decides.
         return existing.error();
     }
     return uploadClaimed(files, path, file, 0, message, sendResult);

@@ -23,8 +23,8 @@ public:
                  OutputNames &names);
 
     /// Writes `content` where the properties of `message` say, and returns the name that the file
-    /// got. Fails with Invalid or Corrupt if retrying cannot help, and otherwise with Io. Sets
-    /// `sendResult` if an upload fails.
+    /// got. Fails with Invalid or Corrupt if retrying cannot help, with Conflict if another file
+    /// has the name, and otherwise with Io. Sets `sendResult` if an upload fails.
     Result<QByteArray> write(const OutgoingMessage &message, const QByteArray &content,
                              const std::stop_token &stop, SendResult &sendResult);
 

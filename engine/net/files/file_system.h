@@ -32,6 +32,9 @@ struct FileEntry
     bool hasState = true; ///< False if a listing has the name, but the file cannot be examined.
 };
 
+/// What moving a file does to another one that has its new name.
+enum class ExistingFile { Replace, Keep };
+
 /// The files of this computer or of a server. Paths are separated by slashes. Calls block. Use an
 /// object from one thread at a time.
 class FileSystem
@@ -54,6 +57,8 @@ public:
     virtual QByteArray folderIdentity(const QByteArray &folder) { return folder; }
     /// Examines `path`. Fails with NotFound if nothing is there.
     virtual Result<FileEntry> entryAt(const QByteArray &path) = 0;
+    /// Returns whether a program has the file open for writing, as far as the system tells.
+    virtual bool isOpenForWriting(const QByteArray &) { return false; }
     /// Returns 64 characters that identify this version of a file across restarts.
     virtual QString fingerprint(const QByteArray &path, const FileState &state) const = 0;
 
@@ -63,9 +68,10 @@ public:
     /// Opens a file to be read in constant memory. The result must not outlive this object.
     virtual Result<std::unique_ptr<ByteSource>> open(const QByteArray &path,
                                                      const FileState &state) = 0;
-    /// Moves a file, creating missing folders and replacing an existing file. Moving a file onto
-    /// itself leaves it in place.
-    virtual Result<void> move(const QByteArray &from, const QByteArray &to) = 0;
+    /// Moves a file, creating missing folders. Moving a file onto itself leaves it in place. Fails
+    /// with Conflict for a file to Keep. Not every server notices one, so look for it first.
+    virtual Result<void> move(const QByteArray &from, const QByteArray &to,
+                              ExistingFile existing) = 0;
     /// Deletes a file.
     virtual Result<void> remove(const QByteArray &path) = 0;
 

@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/side_thread.h"
+#include "engine/net/files/temporary_file.h"
 
 #include <QCryptographicHash>
 #include <QDeadlineTimer>
@@ -56,6 +57,11 @@ private:
     qsizetype m_consumed = 0; // Of m_range.
     qint64 m_fetched = 0;
 };
+
+Error existingFileError()
+{
+    return {ErrorCode::Conflict, u"the file already exists"_s};
+}
 
 QByteArray FileRange::text() const
 {
@@ -152,7 +158,8 @@ Result<QByteArray> RemoteFileSystem::readRange(const QByteArray &path, const Fil
     return bytes;
 }
 
-Result<void> RemoteFileSystem::move(const QByteArray &from, const QByteArray &to)
+Result<void> RemoteFileSystem::move(const QByteArray &from, const QByteArray &to,
+                                    ExistingFile existing)
 {
     if (QDir::cleanPath(QString::fromLatin1(from)) == QDir::cleanPath(QString::fromLatin1(to)))
         return {};
@@ -164,11 +171,14 @@ Result<void> RemoteFileSystem::move(const QByteArray &from, const QByteArray &to
         return createFolders(parentPath(to)) ? rename(from, to) : moved;
     if (target->isFolder)
         return moved;
+    if (existing == ExistingFile::Keep)
+        return existingFileError();
 
     // Deleting the target first would lose it if the move still fails, or if it is `from` itself
     // under another name.
-    const QByteArray backup = joinPath(
-        parentPath(to), '.' + QUuid::createUuid().toByteArray(QUuid::Id128) + ".old");
+    const QByteArray backup = joinPath(parentPath(to),
+                                       '.' + QUuid::createUuid().toByteArray(QUuid::Id128) + ".old"
+                                           + temporarySuffix);
     RETURN_IF_ERROR(rename(to, backup));
     moved = rename(from, to);
     (void)(moved ? remove(backup) : rename(backup, to)); // At worst, the backup stays.
@@ -183,22 +193,45 @@ Result<qint64> RemoteFileSystem::sizeOf(const QByteArray &path)
 
 Result<ValueMap> RemoteFileSystem::write(const QByteArray &path, FileUpload file)
 {
-    QByteArray target = path;
-    if (file.usesTemporaryFile) {
-        target += ".tmp";
+    const ExistingFile existing = file.mode == UploadMode::Create ? ExistingFile::Keep
+                                                                  : ExistingFile::Replace;
+    const bool renames = file.usesTemporaryFile && !hasAtomicUploads();
+    const QByteArray target = renames ? temporaryPathOf(path, file.temporaryTag) : path;
+    if (renames)
         file.mode = UploadMode::Replace;
-    }
     Result<ValueMap> written = upload(target, file);
-    if (!written && !isOutage(written.error()) && written.error().code != ErrorCode::Corrupt) {
+    const bool mayLackFolder = !written && !isOutage(written.error())
+        && written.error().code != ErrorCode::Corrupt
+        && written.error().code != ErrorCode::Conflict;
+    if (mayLackFolder) {
         // Another sender may just have created the folder. Without that, an append is repeated
         // only if it cannot have written anything.
         if (createFolders(parentPath(path)) || file.mode != UploadMode::Append
             || written.error().code == ErrorCode::NotFound)
             written = upload(target, file);
     }
-    if (written && file.usesTemporaryFile)
-        RETURN_IF_ERROR(move(target, path));
+    if (written && renames)
+        RETURN_IF_ERROR(renameTemporaryFile(target, path, existing));
     return written;
+}
+
+Result<void> RemoteFileSystem::renameTemporaryFile(const QByteArray &from, const QByteArray &to,
+                                                   ExistingFile existing)
+{
+    Result<void> moved;
+    if (existing == ExistingFile::Keep) { // FTP and SMB would replace one that has come meanwhile.
+        const Result<FileEntry> other = entryAt(to);
+        if (other || isOutage(other.error()))
+            moved = other ? existingFileError() : other.error();
+    }
+    if (moved)
+        moved = move(from, to, existing);
+    if (moved || isOutage(moved.error()))
+        return moved;
+
+    const bool isNameTaken = entryAt(from) && entryAt(to);
+    (void)remove(from); // At worst, it stays.
+    return isNameTaken ? moved : unrenamedFileError(moved.error().message, withoutTemporaryFile);
 }
 
 // Returns whether `path` was created. Servers do not reliably tell why it could not be.

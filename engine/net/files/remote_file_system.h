@@ -22,7 +22,8 @@ struct FileUpload
 {
     QByteArray content;
     UploadMode mode = UploadMode::Replace;
-    bool usesTemporaryFile = false; ///< Writes `<path>.tmp` and renames it. Never appends.
+    bool usesTemporaryFile = false; ///< Writes under another name and renames. Never appends.
+    QByteArray temporaryTag = {}; ///< See temporaryPathOf().
     Durability durability = Durability::Durable; ///< Honored if the protocol can request a sync.
     /// Receives a warning if the server has accepted the file, but that cannot be verified.
     std::function<void(const Diagnostic &)> warn = [](const Diagnostic &) {};
@@ -45,8 +46,8 @@ struct FileRange
 /// The files of a server. It connects on first use, and again after a connection was lost.
 ///
 /// Io, Timeout and Stopped are outages. Any other error is the server's answer about a path:
-/// NotFound, Invalid if it refuses, or Busy if that may pass. Errors do not quote paths, which may
-/// identify a patient.
+/// NotFound, Conflict if a file is in the way, Invalid if it refuses, or Busy if that may pass.
+/// Errors do not quote paths, which may identify a patient.
 class RemoteFileSystem : public FileSystem
 {
 public:
@@ -63,7 +64,7 @@ public:
     /// Fetches ranges, so that no transfer stays open while a slow channel works. Reading fails
     /// like read(), and never returns bytes of another version of the file.
     Result<std::unique_ptr<ByteSource>> open(const QByteArray &path, const FileState &state) final;
-    Result<void> move(const QByteArray &from, const QByteArray &to) final;
+    Result<void> move(const QByteArray &from, const QByteArray &to, ExistingFile existing) final;
 
     /// Reads a part of a file. Fails like read().
     Result<QByteArray> readRange(const QByteArray &path, const FileState &state, FileRange range);
@@ -74,7 +75,8 @@ public:
     virtual bool canAppend() const { return true; }
     /// Writes a file, creating missing folders, and returns variables for the connector map. Not
     /// every protocol enforces Create, so the caller must check that there is no such file. Fails
-    /// with Corrupt if the server has accepted the file but shows another; do not repeat that.
+    /// with Corrupt if the server has accepted the file, but shows another or does not rename it;
+    /// do not repeat that.
     Result<ValueMap> write(const QByteArray &path, FileUpload file);
     /// Fails with Invalid if the protocol cannot express `path`.
     virtual Result<void> checkPath(const QByteArray &) const { return {}; }
@@ -85,6 +87,8 @@ protected:
     /// Bounds the memory of a listing that arrives entry by entry.
     static constexpr size_t maxEntries = 1'000'000;
 
+    /// Returns whether a file appears only when it is complete, and so needs no temporary name.
+    virtual bool hasAtomicUploads() const { return false; }
     /// Like list(), but the names are not yet checked.
     virtual Result<std::vector<FileEntry>> fetchEntries(const QByteArray &folder) = 0;
     /// Returns `range`. If that should reach the end but does not, returns at least one more byte.
@@ -106,10 +110,15 @@ protected:
 private:
     class RangeSource;
 
+    Result<void> renameTemporaryFile(const QByteArray &from, const QByteArray &to,
+                                     ExistingFile existing);
     bool createFolders(const QByteArray &path);
 
     const FileServer m_server;
 };
+
+/// Returns the Conflict error for a remote file that must not be replaced.
+Error existingFileError();
 
 /// The implementations that RemoteFileSystem::create() chooses from.
 std::unique_ptr<RemoteFileSystem> fileSystemFor(const FileServer &server,

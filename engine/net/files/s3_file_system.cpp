@@ -81,6 +81,7 @@ public:
 
 private:
     bool canAppend() const override { return false; }
+    bool hasAtomicUploads() const override { return true; }
 
     Result<std::vector<FileEntry>> fetchEntries(const QByteArray &folder) override
     {
@@ -233,8 +234,11 @@ private:
         if (status == 404 && code != "NoSuchBucket")
             return Error{ErrorCode::NotFound, text};
 
+        if (status == 412)
+            return existingFileError();
+
         // An answer to HEAD has no body.
-        if (code == "AccessDenied" || code == "InvalidObjectState" || status == 412
+        if (code == "AccessDenied" || code == "InvalidObjectState"
             || (status == 403 && request.method == "HEAD"))
             return Error{ErrorCode::Invalid, text};
 

@@ -157,6 +157,19 @@ public:
         });
     }
 
+    // The server refuses to exclude other writers while there is one.
+    bool isOpenForWriting(const QByteArray &path) override
+    {
+        const Result<void> opened = run<void>(path, [](SMBCCTX *smb, const char *url) {
+            const smbc_share_mode usual = SMBC(getOptionOpenShareMode)(smb);
+            const auto restore = qScopeGuard([&] { SMBC(setOptionOpenShareMode)(smb, usual); });
+            SMBC(setOptionOpenShareMode)(smb, SMBC_SHAREMODE_DENY_WRITE);
+            SMBCFILE *file = SMBC(getFunctionOpen)(smb)(smb, url, O_RDONLY, 0);
+            return smbOutcome(file ? SMBC(getFunctionClose)(smb)(smb, file) : -1);
+        });
+        return !opened && opened.error().code == ErrorCode::Busy;
+    }
+
     Result<void> remove(const QByteArray &path) override
     {
         return run<void>(path, [](SMBCCTX *smb, const char *url) {

@@ -216,8 +216,8 @@ private:
         case 410: return Error{ErrorCode::NotFound, text};
         case 403:
         case 405:
-        case 409:
-        case 412: return Error{ErrorCode::Invalid, text};
+        case 409: return Error{ErrorCode::Invalid, text};
+        case 412: return existingFileError();
         case 423: return Error{ErrorCode::Busy, text};
 
         // Apache and nginx answer 500 if the target's folder is missing.

@@ -228,7 +228,7 @@ def archiver(box, name, pattern, **settings):
 
 
 @check
-def a_reader_replaces_only_a_fixed_or_original_name(box):
+def a_reader_replaces_only_a_fixed_name(box):
     varying = {"unseen": "${key}.hl7", "time": SECONDS, "count": "${COUNT}", "size": "${fileSize}"}
     patterns = varying | {"fixed": "1", "original": "${originalFilename}"}
     for name in [*patterns, "tree"]:
@@ -240,15 +240,15 @@ def a_reader_replaces_only_a_fixed_or_original_name(box):
     )
     until(lambda: not any(each.is_file() for each in box.folder.glob("*.in/**/*")), "the moves")
 
-    for name in [*varying, "tree"]:
+    for name in [*varying, "original", "tree"]:
         expect((name, sorted(contents(box.folder / name))), (name, [*numbers(0, 5), "old"]))
     expect((box.folder / "unseen/${key}_5.hl7").read_text(), "4")
     expect(contents(box.folder / "fixed"), ["4"])
-    expect(contents(box.folder / "original"), numbers(0, 5))
 
     box.engine.stop()
     events = box.json("events", "--text", "name was taken")
-    expect([each["attributes"]["channel"] for each in events].count("unseen"), 1)
+    channels = [each["attributes"]["channel"] for each in events]
+    expect((channels.count("unseen"), channels.count("original")), (1, 0))
 
 
 @check

@@ -163,6 +163,7 @@ private:
         properties.set("host", path("in").toUtf8());
         properties.set("pollConnectorProperties/pollOnStart", "true");
         properties.set("pollConnectorProperties/pollingFrequency", "20");
+        properties.set("fileAge", "1");
         for (const QByteArray &change : changes)
             properties.set(change.left(change.indexOf('=')), change.mid(change.indexOf('=') + 1));
         return properties;
@@ -362,20 +363,24 @@ private Q_SLOTS:
         QVERIFY(QFile::remove(path("in/sub/loop"))); // else QTemporaryDir does not go
     }
 
-    void aHalfWrittenFileWaits()
+    void aTimeInTheFutureHoldsNothingBack()
     {
-        write("in/old.txt", "old");
-        write("in/new.txt", "half", -3'600'000); // changed in an hour: never old enough
-        start({"afterProcessingAction=DELETE", "fileAge=10000"});
-        QVERIFY(m_received->waitFor(1));
-        QTRY_VERIFY_WITH_TIMEOUT(!QFile::exists(path("in/old.txt")), pollTimeoutMs);
-        write("in/second.txt", "old");
-        QVERIFY(m_received->waitFor(2)); // polls went by
-        QCOMPARE(m_received->names(), (QByteArrayList{"old.txt", "second.txt"}));
-        QVERIFY(QFile::exists(path("in/new.txt")));
-        write("in/new.txt", "whole");
-        QVERIFY(m_received->waitFor(3));
-        QCOMPARE(m_received->messages().back().content, QByteArray("whole"));
+        write("in/a.txt", "x", -3'600'000);
+        readOnce();
+        QCOMPARE(m_received->names(), QByteArrayList{"a.txt"});
+    }
+
+    void aFileThatIsOpenedMeanwhileStays()
+    {
+        write("in/a.txt", "x");
+        QFile writer(path("in/a.txt"));
+        m_received->answer([&writer](const RawMessage &) {
+            writer.open(QIODevice::Append);
+            return DispatchResult();
+        });
+        readOnce({"afterProcessingAction=DELETE"});
+        QVERIFY(writer.isOpen());
+        QCOMPARE(contentOf(path("in/a.txt")), QByteArray("x"));
     }
 
     void fileAgeMayBeOff()
@@ -416,12 +421,13 @@ private Q_SLOTS:
         QVERIFY(!QFile::exists(path("in/a.hl7")));
     }
 
-    void moveReplacesExistingFile()
+    void moveKeepsExistingFile()
     {
         write("in/a.hl7", "new");
         write("done/a.hl7", "old");
         readOnce({"afterProcessingAction=MOVE", "moveToDirectory=" + path("done").toUtf8() + "/"});
-        QCOMPARE(contentOf(path("done/a.hl7")), QByteArray("new"));
+        QCOMPARE(contentOf(path("done/a.hl7")), QByteArray("old"));
+        QCOMPARE(contentOf(path("done/a_2.hl7")), QByteArray("new"));
         QVERIFY(!QFile::exists(path("in/a.hl7")));
     }
 
