@@ -78,7 +78,27 @@ constexpr bool changesSearchedValues = std::is_same_v<Operation, WriteBatch::Sto
     || std::is_same_v<Operation, WriteBatch::DeleteContent>
     || std::is_same_v<Operation, WriteBatch::RemoveContent>
     || std::is_same_v<Operation, WriteBatch::StoreMetaData>
+    || std::is_same_v<Operation, WriteBatch::StoreEncryptedMetaData>
     || std::is_same_v<Operation, WriteBatch::ReopenMessage>;
+
+// Leaves an operation without values as it is, since it stores nothing.
+Result<void> encryptMetaData(WriteBatch::Operation &operation, const ChannelId &channelId,
+                             const ContentCodec &codec)
+{
+    auto *plain = std::get_if<WriteBatch::StoreMetaData>(&operation);
+    if (!plain)
+        return {};
+    if (std::ranges::all_of(std::as_const(plain->columns), &Value::isNull)) {
+        plain->columns.clear();
+        return {};
+    }
+    const auto row = RowIdentity::metaData(channelId, plain->messageId, plain->metaDataId);
+    ASSIGN_OR_RETURN(QByteArray stored,
+                     codec.encode(mapToStored(plain->columns), row, Protection::Encryption));
+    operation = WriteBatch::StoreEncryptedMetaData{plain->messageId, plain->metaDataId,
+                                                   std::move(stored)};
+    return {};
+}
 
 // Returns whether `operation` must not overtake the insertion of `row`.
 bool dependsOn(const WriteBatch::Operation &operation, const WriteBatch::StoreContent &row)
@@ -122,6 +142,8 @@ Result<void> encodeContents(WriteBatch &batch, const ContentCodec &codec, Conten
             || std::holds_alternative<WriteBatch::RemoveContent>(operation);
         if (sharing && deletesRows)
             sharing->forgetBases();
+        if (batch.settings().encryption.customMetaData)
+            RETURN_IF_ERROR(encryptMetaData(operation, batch.channelId(), codec));
         auto *row = std::get_if<WriteBatch::StoreContent>(&operation);
         if (!row || row->isEncoded)
             continue;
@@ -459,19 +481,23 @@ Result<void> BatchApplier::run(const WriteBatch::StoreMetaData &operation)
     sql->bind(2, qint64(operation.metaDataId));
     int parameter = 3;
     for (const MetaDataColumn &column : m_columns)
-        bindValue(*sql, parameter++,
-                  m_encryption.customMetaData ? Value() : operation.columns.value(column.name));
-    if (!m_encryption.customMetaData) {
-        sql->bindNull(parameter);
-        return sql->post();
-    }
+        bindValue(*sql, parameter++, operation.columns.value(column.name));
+    sql->bindNull(parameter);
+    return sql->post();
+}
 
-    const auto row = RowIdentity::metaData(m_tables->channelId, operation.messageId,
-                                           operation.metaDataId);
-    ASSIGN_OR_RETURN(
-        const QByteArray stored,
-        m_tables->codec.encode(mapToStored(operation.columns), row, Protection::Encryption));
-    sql->bindBytes(parameter, stored);
+Result<void> BatchApplier::run(const WriteBatch::StoreEncryptedMetaData &operation)
+{
+    if (m_columns.empty())
+        return {};
+
+    ASSIGN_OR_RETURN(SqlStatement *const sql, statement(Sql::StoreMetaData));
+    sql->bind(1, operation.messageId);
+    sql->bind(2, qint64(operation.metaDataId));
+    const int encryptedParameter = 3 + int(m_columns.size());
+    for (int parameter = 3; parameter < encryptedParameter; ++parameter)
+        sql->bindNull(parameter);
+    sql->bindBytes(encryptedParameter, operation.stored);
     return sql->post();
 }
 

@@ -31,8 +31,9 @@ struct ChannelTables
     ContentCodec codec;
 };
 
-/// Replaces the batch's content with its stored form, unless that has been done already. Fails like
-/// ContentCodec::encode(). With `sharing`, call it once for each batch, in the order of submission.
+/// Replaces the batch's content and encrypted metadata with their stored forms, unless that has
+/// been done already. Fails like ContentCodec::encode(). With `sharing`, call it once for each
+/// batch, in the order of submission.
 Result<void> encodeContents(WriteBatch &batch, const ContentCodec &codec,
                             ContentSharing *sharing = nullptr);
 
@@ -98,6 +99,7 @@ private:
     Result<void> run(const WriteBatch::StoreContent &operation);
     Result<void> run(const WriteBatch::DeleteContent &operation);
     Result<void> run(const WriteBatch::StoreMetaData &operation);
+    Result<void> run(const WriteBatch::StoreEncryptedMetaData &operation);
     Result<void> run(const WriteBatch::UpdateStatus &operation);
     Result<void> run(const WriteBatch::UpdateErrorCode &operation);
     Result<void> run(const WriteBatch::UpdateSend &operation);

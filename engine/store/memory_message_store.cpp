@@ -97,6 +97,8 @@ private:
         connector.message.routes = update.routes;
     }
     static void change(Connector &, const WriteBatch::UpdateErrorCode &) {} // The errors imply it.
+    // Only the SQL store makes this operation.
+    static void change(Connector &, const WriteBatch::StoreEncryptedMetaData &) {}
 
     MemoryMessageStore &m_store;
     const ChannelId &m_channelId;

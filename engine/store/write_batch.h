@@ -252,6 +252,13 @@ public:
         MetaDataId metaDataId;
         ValueMap columns;
     };
+    /// What the store makes of StoreMetaData in a channel that encrypts its custom metadata.
+    struct StoreEncryptedMetaData
+    {
+        MessageId messageId;
+        MetaDataId metaDataId;
+        QByteArray stored;
+    };
     struct UpdateErrorCode
     {
         MessageId messageId;
@@ -313,12 +320,12 @@ public:
         ChannelId channelId;
         QString inputId;
     };
-    using Operation =
-        std::variant<InsertMessage, ReopenMessage, InsertConnectorMessage, StoreContent,
-                     DeleteContent, StoreMetaData, UpdateStatus, UpdateErrorCode, UpdateSend,
-                     MarkProcessed, RemoveContent, RemoveAttachments, StoreAttachment,
-                     StoreBatchPosition, RemoveBatchPosition, ResolveFailures,
-                     UpdateUnconfirmedReason, StoreQueuePlace, ResolveWarnings>;
+    using Operation = std::variant<InsertMessage, ReopenMessage, InsertConnectorMessage,
+                                   StoreContent, DeleteContent, StoreMetaData, UpdateStatus,
+                                   UpdateErrorCode, UpdateSend, MarkProcessed, RemoveContent,
+                                   RemoveAttachments, StoreAttachment, StoreBatchPosition,
+                                   RemoveBatchPosition, ResolveFailures, UpdateUnconfirmedReason,
+                                   StoreQueuePlace, ResolveWarnings, StoreEncryptedMetaData>;
 
     const ChannelId &channelId() const { return m_channelId; }
     Transaction transaction() const { return m_transaction; }

@@ -45,16 +45,17 @@ qint64 estimatedBytes(const WriteBatch &batch)
     return bytes;
 }
 
-// Encrypted custom metadata is encoded only when it is applied, so the file would expose it.
+// What could not be encoded would be exposed in the file.
 // Attachments are read back for each send, and applying the journal for that is slower than not
 // using it.
 bool canBeJournaled(const WriteBatch &batch)
 {
     for (const WriteBatch::Operation &operation : batch.operations()) {
         const auto *content = std::get_if<WriteBatch::StoreContent>(&operation);
+        const auto *metaData = std::get_if<WriteBatch::StoreMetaData>(&operation);
         if ((content && !content->isEncoded)
             || std::holds_alternative<WriteBatch::StoreAttachment>(operation)
-            || (std::holds_alternative<WriteBatch::StoreMetaData>(operation)
+            || (metaData && !metaData->columns.isEmpty()
                 && batch.settings().encryption.customMetaData))
             return false;
     }

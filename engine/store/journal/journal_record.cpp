@@ -31,7 +31,7 @@ using RecordedOperation =
                  WriteBatch::UpdateStatus, WriteBatch::UpdateErrorCode, WriteBatch::UpdateSend,
                  WriteBatch::MarkProcessed, WriteBatch::StoreBatchPosition,
                  WriteBatch::RemoveContent, WriteBatch::RemoveAttachments,
-                 WriteBatch::UpdateUnconfirmedReason>;
+                 WriteBatch::UpdateUnconfirmedReason, WriteBatch::StoreEncryptedMetaData>;
 
 // Passes the fields of `v` to `coder`, which either writes or reads them.
 template<typename Coder, typename T>
@@ -53,6 +53,8 @@ void codeFields(Coder &coder, T &v)
         coder(v.messageId, v.metaDataId, v.type);
     else if constexpr (std::is_same_v<Type, B::StoreMetaData>)
         coder(v.messageId, v.metaDataId, v.columns);
+    else if constexpr (std::is_same_v<Type, B::StoreEncryptedMetaData>)
+        coder(v.messageId, v.metaDataId, v.stored);
     else if constexpr (std::is_same_v<Type, B::UpdateStatus>)
         coder(v.messageId, v.metaDataId, v.previous, v.now, v.send);
     else if constexpr (std::is_same_v<Type, B::UpdateErrorCode>)

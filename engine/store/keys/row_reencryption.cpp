@@ -139,6 +139,13 @@ private:
     {
         ASSIGN_OR_RETURN(WriteBatch batch, batchFromRecord(row.value(0).toByteArray()));
         for (WriteBatch::Operation &operation : batch.operations()) {
+            if (auto *columns = std::get_if<WriteBatch::StoreEncryptedMetaData>(&operation)) {
+                ASSIGN_OR_RETURN(
+                    columns->stored,
+                    convertValue(columns->stored,
+                                 RowIdentity::metaData(batch.channelId(), columns->messageId,
+                                                       columns->metaDataId)));
+            }
             auto *part = std::get_if<WriteBatch::StoreContent>(&operation);
             if (!part || !part->isEncoded)
                 continue;

@@ -932,6 +932,14 @@ private Q_SLOTS:
         const QByteArray journal = contentOf(path);
         QVERIFY(journal.contains("Source"));
         QVERIFY(!journal.contains("patient") && !journal.contains("Süd"));
+        const std::vector<QByteArray> records = need(readJournal(workspace.database, 0)).records;
+        QCOMPARE(records.size(), batchesOf(1).size()); // None has bypassed the journal.
+        QVERIFY(std::ranges::any_of(
+            need(batchFromRecord(records[1])).operations(), [](const auto &operation) {
+                return std::holds_alternative<WriteBatch::StoreEncryptedMetaData>(operation);
+            }));
+        QCOMPARE(workspace.load(1).connectorMessages.front().metaData.value(u"WARD"_s).toText(),
+                 u"Süd"_s);
         QVERIFY(!(QFile::permissions(path) & (QFile::ReadGroup | QFile::ReadOther)));
         QCOMPARE(workspace.load(1).connectorMessages.front().raw->data, rawOf(1));
     }
