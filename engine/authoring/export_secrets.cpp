@@ -3,15 +3,13 @@
 
 #include "engine/base/literals.h"
 #include "engine/channel_xml/channel_writer.h"
-#include "engine/channel_xml/document_parts.h"
-#include "engine/channel_xml/script_secrets.h"
 #include "engine/channel_xml/secrets.h"
+#include "engine/channel_xml/text_secrets.h"
 #include "engine/channel_xml/xml_tree.h"
 #include "engine/model/secrets/credentials.h"
 #include "engine/model/secrets/quoted_credentials.h"
 
 #include <QCoreApplication>
-#include <QRegularExpression>
 
 namespace millrace::authoring {
 
@@ -21,13 +19,6 @@ struct ExportSecretsText
 {
     Q_DECLARE_TR_FUNCTIONS(ExportSecrets)
 };
-
-// A variable, as in "token": "${token}", only stands for a credential.
-QString textBesideVariables(QString text)
-{
-    static const QRegularExpression variable(uR"((?:(?:Bearer|Basic) +)?\$!?\{[^}]*\})"_s);
-    return text.remove(variable);
-}
 
 bool quotesCredential(const QString &text)
 {
@@ -41,21 +32,6 @@ bool isSecretMailSetting(const QByteArray &name, const PropertyTree &setting)
         && !textBesideVariables(QString::fromUtf8(setting.text)).isEmpty();
 }
 
-// In the global scripts of a backup, the name of a script is the key of a map entry.
-bool holdsCode(const PropertyTree &parent, const PropertyTree &element)
-{
-    static const QByteArrayList globalScripts{"Deploy", "Undeploy", "Preprocessor",
-                                              "Postprocessor"};
-    return isScriptElement(parent, element)
-        || (parent.name == "entry" && globalScripts.contains(parent.value("string")));
-}
-
-bool isRequestBody(const PropertyTree &parent, const PropertyTree &element)
-{
-    static const QByteArrayList bodies{"content", "envelope", "template", "body"};
-    return parent.name == "properties" && bodies.contains(element.name);
-}
-
 // Takes the secrets out of a document, and notes where they were.
 class ExportSecretRemover
 {
@@ -65,6 +41,11 @@ public:
         if (document.name == "connector")
             clearLoneConnector(document);
         visit(document, {});
+        for (const TextSecret &secret : findTextSecrets(document)) {
+            found.inText << place(
+                secret.owners,
+                ExportSecretsText::tr("%1, line %2").arg(secret.part).arg(secret.line));
+        }
     }
 
     ExportSecrets found;
@@ -79,27 +60,8 @@ private:
         if (element.name == "serverConfiguration")
             clearServerConfiguration(element);
 
-        for (PropertyTree &child : element.children) {
-            if (child.children.empty())
-                searchText(element, child, owners);
-            else
-                visit(child, owners);
-        }
-    }
-
-    void searchText(const PropertyTree &parent, const PropertyTree &element,
-                    const QStringList &owners)
-    {
-        const auto name = QString::fromUtf8(element.name);
-        if (holdsCode(parent, element)) {
-            const QString script = parent.name == "entry" ? parent.string("string") : name;
-            for (const int line : linesWithSecrets(element.text))
-                found.inText << place(owners,
-                                      ExportSecretsText::tr("%1, line %2").arg(script).arg(line));
-        } else if (isRequestBody(parent, element)
-                   && quotesCredential(QString::fromUtf8(element.text))) {
-            found.inText << place(owners, name);
-        }
+        for (PropertyTree &child : element.children)
+            visit(child, owners);
     }
 
     void clearChannel(PropertyTree &channel, const QStringList &owners)

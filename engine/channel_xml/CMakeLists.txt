@@ -25,6 +25,7 @@ millrace_add_module(millrace_channel_xml
         script_secrets.cpp
         secrets.cpp
         server_configuration.cpp
+        text_secrets.cpp
         workspace_parts.cpp
         workspace_xml.cpp
         xml_edits.cpp

@@ -270,7 +270,7 @@ QStringList LocalFolderService::knownDifferences(const std::vector<ChannelId> &i
         return {m_status.error};
     QStringList sentences;
     for (const FolderIssue &issue : m_status.issues) {
-        if (issue.kind == FolderIssue::Kind::HasSecrets) // The files have no other version.
+        if (issue.kind == FolderIssue::Kind::HasSecrets) // The files have no newer version.
             continue;
         const bool isMeant = ids.empty()
             ? issue.kind != FolderIssue::Kind::SetAside

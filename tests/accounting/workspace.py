@@ -16,7 +16,7 @@ from postgres_server import programs
 
 from .configuration import as4_json, channel_xml, login_xml
 from .peers import FolderPeer, NetworkPeer, Sender, http_request
-from .scenario import BROKERED, Message, Transport, id_in
+from .scenario import Message, Transport, id_in
 
 EVERY_RESULT = "--include", "may-have-arrived", "--include", "accepted"
 RECORDED_FAILURES = {"routing-failed", "unstored-target-failed"}
@@ -125,7 +125,7 @@ class Workspace(contextlib.ExitStack):
             self.top.name,
         )
         self.sender = Sender(scenario.entry.source, reserve_port(), self.top / "in")
-        self.metrics_port, self.broker_port = reserve_port(), reserve_port()
+        self.metrics_port = reserve_port()
         self.engine, self.peers, self.on_request = None, {}, lambda: None
         self.awaiting_credential = []  # the peers, from each start of the engine until log_in()
 
@@ -169,8 +169,6 @@ class Workspace(contextlib.ExitStack):
         for peer in self.awaiting_credential:
             peer.has_refused_credential = False
         options = ["--metrics", str(self.metrics_port)]
-        if self.scenario.using(*BROKERED):
-            options += ["--broker-port", str(self.broker_port)]
         with mock.patch.dict(
             os.environ,
             LD_PRELOAD=self.options.shim,

@@ -159,7 +159,7 @@ def administers_a_workspace_with_and_without_an_engine(box):
         b"Smith, John" in file.read_bytes() for file in box.data.rglob("*") if file.is_file()
     )
 
-    expect(run(box, "backup", box.folder / "backup")[0], 0)
+    expect(run(box, "backup", "--with-key", box.folder / "backup")[0], 0)
     box.data = box.folder / "restored"
     expect(run(box, "restore", "--release", box.folder / "backup")[0], 0)
     expect(run(box, "rotate-key")[0], 0)

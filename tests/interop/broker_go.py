@@ -27,7 +27,7 @@ def go_amqp(box):
     names = re.findall(r"(?m)^func (Test\w+)", (source / "integration_test.go").read_text())
     port = reserve_port()
     box.serve()
-    box.output("broker", "settings", f"port={port}")
+    box.output("broker", "settings", f"port={port}", "allowsAnonymous=true")
     box.output("broker", "online")
     environment = os.environ | {"AMQP_BROKER_ADDR": f"amqp://127.0.0.1:{port}"}
     selection = f"^({'|'.join(names)})$"

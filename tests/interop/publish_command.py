@@ -82,7 +82,7 @@ def schemas_include_other_files(box):
 def a_topic_exists_with_its_type(box):
     box.output("document-types", "--save", "early", "--format", "text")
     box.serve()
-    box.output("broker", "settings", f"port={(port := reserve_port())}")
+    box.output("broker", "settings", f"port={(port := reserve_port())}", "allowsAnonymous=true")
     box.output("broker", "online")
     box.output("document-types", "--save", "late", "--format", "text")
     with contextlib.closing(Client(port)) as client:
@@ -118,7 +118,7 @@ def documents_survive_an_outage_a_kill_and_a_backup(box):
     expect(receipt["route"], "outbound-store")
     box.kill()
 
-    expect(run(box, "backup", box.folder / "backup")[0], 0)
+    expect(run(box, "backup", "--with-key", box.folder / "backup")[0], 0)
     box.data = box.folder / "restored"
     expect(run(box, "restore", "--release", box.folder / "backup")[0], 0)
     expect(run(box, "rotate-key")[0], 0)

@@ -201,7 +201,7 @@ def a_restored_workspace_knows_the_host_key(box, server):
     box.serve(server.writer())
     box.send("writer", b"a=1")
     box.wait_for("writer", sent=1)
-    expect(millrace("backup", box.data).returncode, 0)
+    expect(millrace("backup", box.data, "--with-key").returncode, 0)
     box.stop_peer(process)
     server.new_key("host")
     server.start()

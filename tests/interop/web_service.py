@@ -101,7 +101,7 @@ def action(box, name, *arguments):
     """Runs an action and returns the connector's properties afterward."""
     common = ["--data-dir", str(box.data), "--channel", name]
     box.engine.cli("connector-action", *common, "--connector", "1", *arguments, "--save")
-    return ET.fromstring(box.engine.cli("export", *common)).find(
+    return ET.fromstring(box.engine.cli("export", "--with-secrets", *common)).find(
         "destinationConnectors/connector/properties"
     )
 

@@ -457,7 +457,7 @@ class TestEveryConnector : public QObject
         namespace example = authoring::as4_example;
         const EngineServices &services = engine().services();
         if (senderType == u"JMS Sender" || senderType == u"Document Publisher") {
-            return await(services.broker.goOnline(0))
+            return await(services.broker.goOnline())
                 && await(services.publisher.saveDocumentType({u"order"_s, publisher::Format::Text},
                                                              Unconditional()));
         }

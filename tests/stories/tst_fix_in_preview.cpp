@@ -107,6 +107,7 @@ void tst_FixInPreview::saveTestDialog()
 void tst_FixInPreview::saveAsTest()
 {
     m_person->press(Qt::Key_T, Qt::ControlModifier);
+    QVERIFY(m_person->click("testDeidentify")); // Keeps the patient.
     saveTestDialog();
     const std::vector<ChannelTest> tests = *await(engine().services().tests.tests(m_channel));
     QCOMPARE(tests.size(), 1u);

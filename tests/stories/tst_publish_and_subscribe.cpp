@@ -71,7 +71,7 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(m_user->table("brokerDocuments").contains(u"Order"),
                                  pollTimeoutMs);
         m_user->keepScreen("publish-3-store");
-        QVERIFY(await(services().broker.goOnline(0)));
+        QVERIFY(await(services().broker.goOnline()));
         QVERIFY(apply(ChannelAction::Stop) && apply(ChannelAction::Start)); // It would wait 10 s.
         QTRY_VERIFY_WITH_TIMEOUT(received().endsWith("<order>3</order>"), pollTimeoutMs);
         QTRY_VERIFY_WITH_TIMEOUT(await(services().publisher.status())->front().state

@@ -143,7 +143,7 @@ class TestShareAScreen : public QObject
               resource})
             QVERIFY(await(
                 services.messages.send(m_window->id(), {content, ContentForm::Text, {}, {}})));
-        QVERIFY(await(services.broker.goOnline(0)));
+        QVERIFY(await(services.broker.goOnline()));
         AmqpMessage queued;
         queued.bodyKind = AmqpMessage::BodyKind::Text;
         queued.body = resource;

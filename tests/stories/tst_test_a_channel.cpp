@@ -128,7 +128,7 @@ void tst_TestAChannel::deidentifyingLeavesMaskOn()
     m_user->window()->navigateTo(targetForMessage(m_channel, 3));
     QVERIFY(waitForIdle());
     openDialog(Qt::Key_T, Qt::ControlModifier);
-    QVERIFY(m_user->click("testDeidentify"));
+    QVERIFY(m_user->see<QAbstractButton>("testDeidentify")->isChecked());
     QVERIFY(textOf("testInput").contains(u'•'));
     saveDialog();
 
@@ -143,6 +143,8 @@ void tst_TestAChannel::savesAMessageAsATestAndRunsIt()
     m_user->window()->navigateTo(targetForMessage(m_channel, 3));
     QVERIFY(waitForIdle());
     openDialog(Qt::Key_T, Qt::ControlModifier);
+    QVERIFY(textOf("testInput").contains(u"PID|") && !textOf("testInput").contains(u"Mustermann"));
+    QVERIFY(m_user->click("testDeidentify"));
     QVERIFY(textOf("testInput").contains(u"Mustermann"));
     QVERIFY(textOf("testExpected").contains(u"MUSTERMANN"));
     QVERIFY(textOf("testIgnored").contains(u"source/response/MSH-7"));

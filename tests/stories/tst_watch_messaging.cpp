@@ -78,7 +78,7 @@ private Q_SLOTS:
     {
         ExampleWindow window({1280, 720});
         BrokerService &service = window.engine().services().broker;
-        QVERIFY(await(service.goOnline(0)));
+        QVERIFY(await(service.goOnline()));
         for (int number = 1; number <= 3; ++number) {
             AmqpMessage message;
             message.header.isDurable = true;
@@ -198,7 +198,7 @@ private Q_SLOTS:
         QVERIFY(window.open(u"messages"_s));
         QVERIFY2(pathOf(window).endsWith(u"Publish · Sent|Broker: order · In the outbound store"_s),
                  qPrintable(pathOf(window)));
-        QVERIFY(await(services.broker.goOnline(0)));
+        QVERIFY(await(services.broker.goOnline()));
         QTRY_VERIFY_WITH_TIMEOUT(pathOf(window).endsWith(u"No subscriber"_s), pollTimeoutMs);
         QVERIFY(clickStep(window, u"Broker"_s));
         QCOMPARE(window.page()->location().page, PageId::Broker);

@@ -7,6 +7,7 @@ import subprocess
 import xml.etree.ElementTree as ET
 
 from driver import until
+from harness import with_choices
 from import_sandbox import ImportSandbox, libraries
 
 STEPS = "sourceConnector/transformer/elements"
@@ -77,7 +78,7 @@ class GitSandbox(ImportSandbox):
     def run_in(self, folder, *arguments, code=0):
         """Like run(), but in `folder` and without a workspace."""
         done = subprocess.run(
-            [self.binary, *map(str, arguments)],
+            [self.binary, *with_choices([*map(str, arguments)])],
             cwd=folder,
             env={**os.environ, "MILLRACE_DATA_DIR": str(self.folder / "no workspace")},
             capture_output=True,

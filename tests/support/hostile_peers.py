@@ -212,6 +212,7 @@ class Victims:
                 *("--broker-port", str(self.ports["broker"])),
             ],
         )
+        box.allow_anonymous()
 
     def channel(self, name, kind, properties, step="responseMap.put('ack', 'ok');", **settings):
         settings |= {"host": "127.0.0.1", "port": self.ports[name]}

@@ -211,7 +211,12 @@ def examine(engine, xml):
     channels = channels_in(xml)
     names = [c.findtext("name", "").strip() for c in channels]
     exports = (
-        [channels_in(engine.cli("export", "--channel", name)[1]) for name in names] if done else []
+        [
+            channels_in(engine.cli("export", "--with-secrets", "--channel", name)[1])
+            for name in names
+        ]
+        if done
+        else []
     )
     if not exports or not all(exports):
         return dict.fromkeys(STAGES) | {"import": said or ["no channel came of it"]}

@@ -309,7 +309,7 @@ ACTIONS = {
     "redeploy": ["deploy --channel a"],
     "new_channel": ["import NEW", "deploy --channel new"],
     "delete_some": ["delete-messages --channel a --id 1"],
-    "backup": ["backup BACKUP"],
+    "backup": ["backup --with-key BACKUP"],
 }
 REASONS = "locked|connection|waiting for the database"
 

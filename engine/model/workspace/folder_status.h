@@ -47,7 +47,7 @@ struct FolderIssue
         Deleted, ///< The files are gone.
         Error, ///< The files cannot be read, applied or written.
         SetAside, ///< The user has chosen to keep a channel until its files return.
-        HasSecrets ///< A channel has no files yet, and they would have its secrets in clear.
+        HasSecrets ///< Writing the files would add secrets in clear to them.
     };
 
     Kind kind = Kind::Error;

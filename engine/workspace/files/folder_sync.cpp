@@ -7,6 +7,7 @@
 #include "engine/channel_xml/document_parts.h"
 #include "engine/channel_xml/script_secrets.h"
 #include "engine/channel_xml/secrets.h"
+#include "engine/channel_xml/text_secrets.h"
 #include "engine/channel_xml/xml_edits.h"
 #include "engine/channel_xml/xml_tree.h"
 #include "engine/model/event_bus/event_bus.h"
@@ -175,6 +176,38 @@ QStringList addedSecrets(const std::optional<FoundItem> &before, const FoundItem
             digests << digest;
     }
     return digests;
+}
+
+// Returns the secrets that the files of `document` have in clear, each with the rest of its line.
+QSet<QByteArray> secretsInFiles(const FolderLayout &layout, const PropertyTree &document)
+{
+    QSet<QByteArray> texts;
+    for (const TextSecret &secret : findTextSecrets(document))
+        texts << secret.text;
+    for (const ChannelSecret &secret : findSecrets(document)) {
+        if (layout.keepsSecrets() && !secret.isMissing())
+            texts << secret.element->text;
+    }
+    return texts;
+}
+
+bool addsSecrets(const FolderLayout &layout, const std::optional<FoundItem> &present,
+                 const FolderItem &item)
+{
+    const QSet<QByteArray> secrets = secretsInFiles(layout, item.document);
+    if (secrets.isEmpty())
+        return false;
+    return !present || !secretsInFiles(layout, present->item->document).contains(secrets);
+}
+
+QString heldSecretsText(const FolderKey &key, const FolderItem &item)
+{
+    const QString subject = key.kind == FolderItemKind::Channel
+        ? u"The channel \"%1\""_s.arg(item.name())
+        : u"The shared code"_s;
+    return subject
+        + u" was not written, because its files would have new passwords in clear. Move them to "
+          "the configuration map."_s;
 }
 
 // Sorts so that no file refers to one that comes later: scripts, their XML, and then any index.
@@ -496,14 +529,8 @@ std::optional<FolderIssue> FolderSync::reconcile(const FolderKey &key, Pair &pai
             return combine(key, pair);
         if (areFilesChanged || (!pair.workspace && !m_seen.contains(key)))
             return describe(key, pair, Kind::Conflict);
-        const auto isEntered = [](const ChannelSecret &secret) { return !secret.isMissing(); };
-        if (m_layout->keepsSecrets() && pair.workspace && !pair.found
-            && std::ranges::any_of(findSecrets(pair.workspace->document), isEntered)) {
-            return describe(key, pair, Kind::HasSecrets,
-                            u"The channel \"%1\" was not written, because its file would have "
-                            "passwords in clear. Move them to the configuration map."_s.arg(
-                                pair.workspace->name()));
-        }
+        if (pair.workspace && addsSecrets(*m_layout, pair.found, *pair.workspace))
+            return describe(key, pair, Kind::HasSecrets, heldSecretsText(key, *pair.workspace));
         const Result<void> written = writeFiles(key, pair, Overwrite::Unchanged);
         return written ? std::nullopt
                        : std::optional(describe(key, pair, Kind::Error, written.error().message));
@@ -626,6 +653,8 @@ std::optional<FolderIssue> FolderSync::combine(const FolderKey &key, Pair &pair)
     const std::optional<FolderItem> both = combined(key, pair);
     if (!both || halfWritten == HalfWritten::AmongOtherEdits)
         return describe(key, pair, FolderIssue::Kind::Conflict);
+    if (addsSecrets(*m_layout, pair.found, *both))
+        return describe(key, pair, FolderIssue::Kind::Conflict, heldSecretsText(key, *both));
     const Agreed before = pair.agreed;
     const FolderItem theirs = *pair.found->item;
     pair.found->item = *both;

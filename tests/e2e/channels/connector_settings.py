@@ -75,7 +75,10 @@ def missing_addresses_are_reported(box):
         assert code == 0 and all(text in output for text in texts), output
 
     # Only OIE needs a driver, so this is said where portability matters.
-    assert "no driver is selected" in run(box, "export", "--channel", "DatabaseDispatcher")[1]
+    assert (
+        "no driver is selected"
+        in run(box, "export", "--with-secrets", "--channel", "DatabaseDispatcher")[1]
+    )
 
 
 @check

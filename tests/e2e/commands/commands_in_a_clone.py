@@ -15,7 +15,7 @@ sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "support"))
 
 from driver import TESTS, until
 from git_folders import STEPS, GitSandbox, commit, dose, git
-from harness import check, expect, main
+from harness import check, expect, main, with_choices
 
 STEP = "msg = dose(5) + $cfg('site');"
 MIRTH_SYNC_STEP = "Channels/Ward/lab/sourceConnector-transformer-step-0-dose.js"
@@ -32,7 +32,7 @@ def environment(w, **more):
 def run(w, folder, *arguments, code=0):
     """Runs a command in `folder`, with the workspace only as the default."""
     done = subprocess.run(
-        [w.binary, *map(str, arguments)],
+        [w.binary, *with_choices([*map(str, arguments)])],
         cwd=folder,
         env=environment(w),
         capture_output=True,
@@ -113,7 +113,7 @@ def previews_records_and_accepts(w, clone, step):
     assert "function dose" in run(w, step.parent, "export").stdout
 
     record = ["test", "--record", "Dose", "--input", message]
-    assert "--deidentify" in run(w, clone, *record).stderr
+    run(w, clone, *record)
     assert "already a test" in run(w, clone, *record, code=1).stderr
     run(w, clone, "test", "--record", "Other", "--input", message)
     run(w, clone, "test", "--input", message, code=2)

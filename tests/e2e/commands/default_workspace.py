@@ -64,7 +64,7 @@ def commands_use_the_workspace_of_the_service(w):
     run(w, "import", w.channel("second"))
     run(w, "import", w.channel("third"), program="millrace", home=SERVICE)
     run(w, "import", w.channel("personal"), program="millrace")
-    run(w, "backup", "backup")
+    run(w, "backup", "--with-key", "backup")
 
     w.data = w.folder / "restored"
     w.run("restore", w.folder / "backup")

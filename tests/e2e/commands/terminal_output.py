@@ -30,7 +30,8 @@ WITH_ENGINE = """
     check-history --channel next; import-messages --channel next messages.xml
     delete-messages --channel next --all --dry-run; delete-messages --channel next --id 1
     clear-statistics --channel lab; preview --channel lab message; java --channel lab
-    test --channel next --record one --input message; test; validate-fhir patient.json
+    test --channel next --record one --input message --keep-patient-data
+    test; validate-fhir patient.json
     pause --channel lab; stop --channel lab; start --channel lab; halt --channel lab
     undeploy --channel lab; deploy --channel lab; import --copy next.xml
     create-channel blank --name new; delete-channel --channel new --yes; example broker
@@ -38,7 +39,8 @@ WITH_ENGINE = """
     complete deploy channel; oie servers; events; events --export events.csv
     lookup create sex; lookup set sex F female; lookup show sex; lookup list
     add-resource --name jars --directory jars; resources; remove-resource --name jars
-    create-certificate --alias own --host localhost; certificates; backup backup; export-key key
+    create-certificate --alias own --host localhost; certificates; backup backup --with-key
+    export-key key
     broker status; broker settings; broker save queue://q; broker send queue://q message
     broker browse queue://q; broker trace; as4 transfers; as4 resubmit-failed
     document-types --save note --format text; document-types; publish --type note message
@@ -116,7 +118,7 @@ def every_command_prints_for_a_reader(w):
     listed |= {"relay", "complete"}
 
     terminal = Terminal(w)
-    with terminal.running(f"serve --broker-port {reserve_port()}") as engine:
+    with terminal.running("serve") as engine:
         until(
             lambda: w.run("deploy", "--channel", "next", "--channel", "lab", code=None).returncode
             == 0,

@@ -136,6 +136,7 @@ def a_restored_workspace_runs_nothing_until_it_is_released(box):
             return probe.connect_ex(("127.0.0.1", broker)) == 0
 
     box.run("restore", box.folder / "backup")
+    box.allow_anonymous()
     box.serve()
     box.serve(options=["--deploy-all", "--metrics", str(metrics), "--broker-port", str(broker)])
     for command in ("deploy", *OUT), ("start", *OUT), ("redeploy",), ("prune",):

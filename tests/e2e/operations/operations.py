@@ -353,7 +353,7 @@ def shows_failing_sources(binary, folder):
         (folder / "blocked").unlink()
         with contextlib.closing(sqlite3.connect(folder / "orders.db", timeout=60)) as database:
             database.execute("CREATE TABLE orders (id INT)")
-        run(binary, folder, "broker", "settings", f"port={broker_port}")
+        run(binary, folder, "broker", "settings", f"port={broker_port}", "allowsAnonymous=true")
         run(binary, folder, "broker", "online")
         with socket.create_server(("127.0.0.1", peer_port)):
             expect_failing(set())
@@ -515,7 +515,7 @@ def shows_progress(binary, folder):
     for top, arguments, expected in (
         (folder, (*export, folder / "a.xml"), r"Exporting \[[#.]{20}\] +\d+%  \d+:\d\d"),
         (folder, ("check",), r"Checking  \d+:\d\d"),
-        (folder, ("backup", folder / "backup"), "Backing up"),
+        (folder, ("backup", "--with-key", folder / "backup"), "Backing up"),
         (folder / "copy", ("restore", folder / "backup"), "Restoring"),
     ):
         text = on_terminal(binary, top, *arguments, stream="stderr")

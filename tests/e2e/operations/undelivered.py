@@ -244,7 +244,7 @@ def a_broker_whose_port_is_taken_needs_attention(box):
 
     serve(box)
     with socket.create_server(("127.0.0.1", reserve_port())) as other:
-        box.run("broker", "settings", f"port={other.getsockname()[1]}")
+        box.run("broker", "settings", f"port={other.getsockname()[1]}", "allowsAnonymous=true")
         box.run("broker", "online", code=1)
         expect(kinds(), ["broker"])
     box.run("broker", "online")

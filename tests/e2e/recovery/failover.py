@@ -106,8 +106,6 @@ class Node:
                     *self.workspace,
                     "--database",
                     self.url,
-                    "--broker-port",
-                    "0",
                     *options,
                 ],
                 cwd=self.folder,

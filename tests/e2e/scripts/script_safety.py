@@ -236,7 +236,7 @@ def a_secret_stays_with_its_server(box):
     ]:
         file.write_text(original.replace(old, new))
         run(box, "folder")
-        exported = run(box, "export", "--channel", "a")
+        exported = run(box, "export", "--with-secrets", "--channel", "a")
         expect((new in exported, "hunter2" in exported), (True, is_kept))
 
 

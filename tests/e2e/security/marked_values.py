@@ -3,7 +3,8 @@
 """Gives each kind of secret a unique value, runs every command, and searches all output and files.
 
 A value may appear only where docs/security.md says that it may. The commands come from the program's
-help, so a new one fails this test until it is run here.
+help, so a new one fails this test until it is run here. Another account then reads what it can of the
+files and of the engine's ports; unless the test runs as root, it is this account that tries the ports.
 """
 import base64
 import copy
@@ -22,21 +23,25 @@ sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "support"))
 
 from driver import reserve_port, until
 from fake_oie import FakeOie
-from harness import DESTINATION, QUEUED, SOURCE, check, configure, main
+from harness import DESTINATION, QUEUED, SOURCE, check, configure, expect, main
 from oauth_server import OAuthServer
 from oie_sandbox import OieSandbox
+from other_account import seen_by_other_account
 
+DATABASES = ["data/millrace.db*", "backup/*.db", "restored/millrace.db*"]
 # What reproduces stored messages, or messages that a channel has just made.
 MESSAGES = [
-    *("data/millrace.db*", "backup/*.db", "restored/millrace.db*"),
-    *("$ messages", "$ preview", "$ check-history", "messages.xml", "contents/*"),
+    *DATABASES,
+    *("$ messages*", "$ preview", "$ check-history", "messages.xml", "contents/*"),
 ]
-CONFIGURATION_EXPORT = ["$ export"]
+# These options are choices. What a command prints with one of them counts apart.
+CHOICES = {"--with-secrets", "--include-credentials", "--keep-patient-data"}
+CONFIGURATION_EXPORT = ["$ export --with-secrets"]
 ALLOWED = {
     "password": CONFIGURATION_EXPORT,
     "urlToken": CONFIGURATION_EXPORT,
     "headerToken": CONFIGURATION_EXPORT,
-    "soapPassword": CONFIGURATION_EXPORT + ["*/channels/lab/*.xml"],  # It is in a request's body.
+    "soapPassword": CONFIGURATION_EXPORT + ["*/channels/lab/*.xml"],  # After folder --keep.
     "smtpPassword": CONFIGURATION_EXPORT,
     "oauthSecret": CONFIGURATION_EXPORT,
     "oauthToken": [],
@@ -45,8 +50,9 @@ ALLOWED = {
     "serverPassword": [],
     "archivePassword": [],
     "privateKey": [],
-    "workspaceKey": ["*/millrace.key*", "exported.key"],
-    "inboundToken": [place for place in MESSAGES if place not in ("messages.xml", "contents/*")],
+    "workspaceKey": [f"{folder}/millrace.key*" for folder in ("data", "backup", "restored")]
+    + ["exported.key"],
+    "inboundToken": DATABASES + ["$ messages --include-credentials"],
     # Entries of the configuration map, by their use.
     "unused": CONFIGURATION_EXPORT,
     "inAlert": CONFIGURATION_EXPORT,
@@ -57,17 +63,7 @@ ALLOWED = {
     "inBody": CONFIGURATION_EXPORT + MESSAGES,
     "inMap": CONFIGURATION_EXPORT + MESSAGES,
     "inBase64": CONFIGURATION_EXPORT + MESSAGES,
-    "patient": MESSAGES
-    + [
-        "$ send",
-        "$ trace",
-        "$ errors",
-        "$ fields",
-        "$ test-send",
-        "$ test",
-        "junit.xml",
-        "*/tests/*",
-    ],
+    "patient": MESSAGES + ["$ send", "$ trace", "$ errors", "$ fields", "$ test-send"],
     "outside": [],
 }
 MARKS = {kind: f"Qz7{kind}Xv4k" for kind in ALLOWED}
@@ -180,11 +176,15 @@ class MarkedSandbox(OieSandbox):
             timeout=90,
         )
         assert code in (None, done.returncode), (words, done.returncode, done.stdout[-900:])
-        self.printed[words[0]] = self.printed.get(words[0], b"") + done.stdout
+        command = " ".join([words[0], *CHOICES.intersection(words)])
+        self.printed[command] = self.printed.get(command, b"") + done.stdout
         return done.stdout.decode(errors="replace")
 
     def leaks(self):
         places = {"$ " + name: output for name, output in self.printed.items()}
+        for place, content in seen_by_other_account(self).items():
+            if not place.startswith("inputs/"):
+                places["another account reads " + place] = content
         for file in self.folder.rglob("*"):
             if file.is_file() and not file.is_symlink() and self.inputs not in file.parents:
                 places[str(file.relative_to(self.folder))] = file.read_bytes()
@@ -322,6 +322,7 @@ def use_messages(w, message):
     )
     for line in (
         *("status", "timings", "volume", "queues", "jobs", "errors --all-channels"),
+        "messages --all-channels --include-credentials",
         *("messages --all-channels", "trace --channel lab --id 1", "fields --channel lab"),
         *("retry --channel lab --destination 2", "readdress --channel lab"),
         "take-out --channel lab --all --dry-run",
@@ -334,11 +335,18 @@ def use_messages(w, message):
     w.do("attachment --channel lab --id 1 --attachment none", code=1)
     w.do("check-history --channel lab --record-calls --calls history.json", code=None)
     w.do("preview --channel lab --values --record-calls --calls calls.json", message)
+    w.do("preview --channel lab --source-map", f"Cookie={MARKS['inboundToken']}", message)
 
 
 def use_plain_files(w, message, prying):
+    for choice in "", "--without-secrets":
+        for selection in "--all", "--channel lab":
+            w.do(f"export {selection} {choice}", code=None)
     w.do("import", *prying)
-    w.do("folder --link repo")
+    w.do("folder --link repo", code=None)
+    w.leaks()
+    w.seen |= {(kind, "the new folder") for kind, place in w.seen if place.startswith("repo/")}
+    w.do("folder --keep channel:lab")  # Its request has a password.
     w.do("test --channel lab --record One --record-calls --input", message)
     w.do("folder")
     assert list(w.folder.glob("repo/channels/lab/tests/*/calls.json")), "nothing was recorded"
@@ -354,7 +362,7 @@ def use_plain_files(w, message, prying):
 
     w.do("test", cwd=clone, code=None)
     for cwd in None, clone:
-        for line in "validate", "export --all", "channels":
+        for line in "validate", "export --all", "export --all --with-secrets", "channels":
             w.do(line, cwd=cwd, code=None)
         for file in prying:
             w.do("preview --channel", file.stem, message, cwd=cwd, code=None)
@@ -374,6 +382,7 @@ def use_plain_files(w, message, prying):
 
 
 def administer(w, message, url):
+    w.do("backup unasked", code=None)
     for line in (
         *("version", "help", "relay", "complete deploy channel", "alerts --export a", "settings"),
         *("history --channel lab --diff 1", "resources", "certificates", "oie servers", "warnings"),
@@ -390,7 +399,13 @@ def administer(w, message, url):
         *("add-resource --name jars --directory contents", "remove-resource --name jars"),
         *("broker settings", "publish-connections", "outbound-store", "publish-audit"),
         *("document-types --save note --format text --connection far", "as4 export"),
-        *("pruner-settings", "prune", "clear-statistics --channel lab", "backup backup", "check"),
+        *(
+            "pruner-settings",
+            "prune",
+            "clear-statistics --channel lab",
+            "backup backup --with-key",
+            "check",
+        ),
         *("export-key exported.key", "pause --channel lab", "stop --channel lab"),
         *("start --channel lab", "halt --channel lab", "undeploy --channel lab"),
         "deploy --channel lab",
@@ -436,11 +451,27 @@ def values_appear_only_where_they_may(w):
     leaks = w.leaks()
     assert not leaks, "\n" + "\n".join(f"{kind} is in {place}" for kind, place in leaks)
     # These show that the values were in use, and that the search finds them.
-    for kind in "inHeader", "inUrl", "inBody", "inMap", "inBase64", "inboundToken", "patient":
+    for kind in "inHeader", "inUrl", "inBody", "inMap", "inBase64", "patient":
         assert (kind, "$ messages") in w.seen, kind
+    assert ("inboundToken", "$ messages --include-credentials") in w.seen
     for kind in "password", "urlToken", "headerToken", "soapPassword", "oauthSecret", "unused":
-        assert (kind, "$ export") in w.seen, kind
+        assert (kind, "$ export --with-secrets") in w.seen, kind
     assert w.oauth.received
+
+
+@check
+def the_ports_of_a_workspace_show_nothing(w):
+    w.do("create-channel reader-to-queue --name lab")
+    w.do("broker settings", f"port={reserve_port()}")
+    w.serve(options=["--deploy-all", "--metrics", str(reserve_port())])
+    w.do("send --channel lab", w.input("message", MESSAGE))
+    w.wait_for("lab", sent=1)
+    leaks = w.leaks()
+    assert not leaks, "\n" + "\n".join(f"{kind} is in {place}" for kind, place in leaks)
+
+    # This shows that the other account finds the message once it is allowed to.
+    w.allow_anonymous()
+    expect([kind for kind, place in w.leaks() if "port" in place], ["patient"])
 
 
 if __name__ == "__main__":

@@ -121,7 +121,7 @@ def a_named_file_is_replaced_only_on_request(box):
         assert out.read_text() == "precious"
         box.run(*command, out, "--replace")
         assert out.read_bytes() != b"precious"
-    for command in messages, ["events", "--export"], ["backup"]:
+    for command in messages, ["events", "--export"], ["backup", "--with-key"]:
         assert b"is a Windows path" in box.run(*command, r"C:\out", code=1, cwd=box.folder).stderr
 
 

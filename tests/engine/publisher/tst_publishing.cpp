@@ -38,7 +38,8 @@ class tst_Publishing : public QObject
 
     void subscribe(const QString &clientId)
     {
-        require(brokers().goOnline(0));
+        require(brokers().setSettings({.port = 0, .allowsAnonymous = true}, Unconditional()));
+        require(brokers().goOnline());
         const auto client = require(amqp::Client::connect(
             {.url = require(brokers().status()).url, .clientId = clientId}, {}));
         require(

@@ -41,6 +41,7 @@ private Q_SLOTS:
     void readOnlyInAFolderThatCannotBeWritten();
     void killedProcessLosesNothing();
     void folderRemembersItsDatabase();
+    void aNewWorkspaceVerifiesAnotherHost();
 
 private:
     QString path() const { return m_folder->filePath(u"millrace.db"_s); }
@@ -313,11 +314,40 @@ void TestWorkspace::killedProcessLosesNothing()
     }
 }
 
+void TestWorkspace::aNewWorkspaceVerifiesAnotherHost()
+{
+    const QTemporaryDir folder;
+    const auto added = [&folder](const QString &rest) {
+        const QString address = u"postgresql://"_s + rest;
+        return workspaceDatabase(folder.path(), address)->mid(address.size());
+    };
+    for (const char *rest : {"u@db.example/n", "u:a?b@db.example/n", "127.0.0.1.example/n",
+                             "localhost,db.example/n", "[2001:db8::1]:5/n"})
+        QCOMPARE(added(QLatin1String(rest)), u"?sslmode=verify-full"_s);
+    for (const char *rest : {"db.example/n?sslrootcert=/a", "localhost/n?hostaddr=192.0.2.1"})
+        QCOMPARE(added(QLatin1String(rest)), u"&sslmode=verify-full"_s);
+    for (const char *rest : {"db.example/n?sslmode=disable", "db.example/n?ssl=true", "localhost/n",
+                             "127.0.0.2:5/n", "[::1]/n", "/n?host=/run/postgresql"})
+        QCOMPARE(added(QLatin1String(rest)), QString());
+
+    // The same option keeps working, and does not lose the protection.
+    const QString address = u"postgresql://db.example/n"_s;
+    const QString verified = address + u"?sslmode=verify-full"_s;
+    QVERIFY_OK(saveWorkspaceDatabase(folder.path(), *workspaceDatabase(folder.path(), address)));
+    QCOMPARE(*workspaceDatabase(folder.path(), address), verified);
+    QCOMPARE(*workspaceDatabase(folder.path(), {}), verified);
+
+    const QTemporaryDir existing;
+    QVERIFY_OK(saveWorkspaceDatabase(existing.path(), address));
+    QCOMPARE(*workspaceDatabase(existing.path(), address), address);
+    QCOMPARE(*workspaceDatabase(existing.path(), {}), address);
+}
+
 void TestWorkspace::folderRemembersItsDatabase()
 {
     const QString folder = m_folder->path();
-    const QString address = u"postgresql://user@db.example/name"_s;
-    const QString withPassword = u"postgresql://user:secret@db.example/name"_s;
+    const QString address = u"postgresql://user@localhost/name"_s;
+    const QString withPassword = u"postgresql://user:secret@localhost/name"_s;
     QCOMPARE(*workspaceDatabase(folder, {}), path()); // SQLite is the default.
     QCOMPARE(workspaceDatabase(folder, u"mysql://x/y"_s).error().code, ErrorCode::Invalid);
     QCOMPARE(*workspaceDatabase(folder, withPassword), withPassword);

@@ -64,11 +64,10 @@ std::pair<QString, QString> issueTexts(const FolderIssue &issue)
                 FilesPage::tr("This channel is disabled and keeps its messages. When its files "
                               "return, deploy it to deliver what is queued.")};
     case FolderIssue::Kind::HasSecrets:
-        return {
-            FilesPage::tr("Contains passwords"),
-            FilesPage::tr(
-                "The file of this channel would contain its passwords as plain text. Move them to "
-                "the configuration map, or use the workspace's version to write them anyway.")};
+        return {FilesPage::tr("Contains passwords"),
+                FilesPage::tr(
+                    "The files would contain new passwords as plain text. Move them to "
+                    "the configuration map, or use the workspace's version to write them anyway.")};
     case FolderIssue::Kind::Error: break;
     }
     return {FilesPage::tr("Error"), issue.error};

@@ -381,7 +381,12 @@ private Q_SLOTS:
         repo.change(id, password, "__SECRET__");
         QVERIFY(repo.sync().join(u'\n').endsWith(u"Enter the secret."));
         repo.change(id, password, "changed");
-        repo.reopen(); // Closing writes the file, and the next run still has to say so.
+        repo.reopen();
+        QVERIFY(repo.sync().join(u'\n').contains(u"new passwords in clear"));
+        QVERIFY(!repo.content(channelFile).contains("<password>changed<"));
+        require(repo->folder().resolve(repo->folder().status().issues.at(0).item, {},
+                                       FolderSide::Workspace));
+        repo.reopen(); // The next run still has to say so.
         QCOMPARE(repo.sync(), QStringList(channelFile));
         const QByteArray xml = repo.content(channelFile);
         const qsizetype line = xml.first(xml.indexOf("<password>changed<")).count('\n') + 1;
@@ -488,6 +493,8 @@ private Q_SLOTS:
         repo.change(id, "description", "Edited");
         repo.change(u"two"_s, password, "changed");
         require(repo->folder().synchronize());
+        require(repo->folder().resolve(repo->folder().status().issues.at(0).item, {},
+                                       FolderSide::Workspace));
         QVERIFY(repo->folder().status().issues.empty());
         QCOMPARE(repo.sync(), QStringList(index));
         QCOMPARE(repo.newLines(index),

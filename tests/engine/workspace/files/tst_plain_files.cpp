@@ -653,7 +653,7 @@ private Q_SLOTS:
             QVERIFY2(linesWithSecrets(code).isEmpty(), code);
     }
 
-    void warnsOfSecretsInScripts()
+    void secretsInScriptsAreWrittenOnlyByChoice()
     {
         Linked workspace;
         const auto places = [&workspace] { return workspace->folder().status().possibleSecrets; };
@@ -661,6 +661,17 @@ private Q_SLOTS:
         workspace.change(id, stepScriptPath, "var a = 1;\nvar password = 'swordfish';");
         require(workspace->configuration().saveCodeTemplateLibraries(
             {sampleLibrary(u"a"_s, "var apiKey = 'swordfish';")}, Unconditional()));
+        require(workspace->folder().synchronize());
+        const std::vector<FolderIssue> held = workspace->folder().status().issues;
+        QCOMPARE(held.size(), 2U);
+        for (const QByteArray &content : contentsBelow(workspace.file({})))
+            QVERIFY(!content.contains("swordfish"));
+        for (const FolderIssue &issue : held) {
+            QCOMPARE(issue.kind, FolderIssue::Kind::HasSecrets);
+            QVERIFY(workspace.resolve(issue.item, FolderSide::Workspace));
+        }
+        // Later edits need no new choice.
+        workspace.change(id, stepScriptPath, "var a = 2;\nvar password = 'swordfish';");
         QCOMPARE(workspace.sync(), QString());
         const QString inTemplate = u"code-templates/library-a/greet.js:1"_s;
         QCOMPARE(places(), (QStringList{script + u":2"_s, inTemplate}));

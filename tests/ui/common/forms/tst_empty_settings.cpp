@@ -430,7 +430,7 @@ private Q_SLOTS:
         QVERIFY(m_mailServer->listen(QHostAddress::LocalHost));
         m_mailPort = m_mailServer->serverPort();
         QVERIFY(QDir(m_dir.path()).mkdir(u"files"_s));
-        QVERIFY(await(m_workspace->engine().services().broker.goOnline(0)).ok());
+        QVERIFY(await(m_workspace->engine().services().broker.goOnline()).ok());
         m_facts = QJsonDocument::fromJson(
                       contentOf(QStringLiteral(MILLRACE_TEST_DATA
                                                "/ui/common/forms/data/empty_settings.json")))
