@@ -7,6 +7,8 @@
 #include "tests/ui/preview_channel.h"
 #include "tests/ui/targets.h"
 #include "ui/common/core/command_registry.h"
+#include "ui/editor/preview/sample_menu.h"
+#include "ui/editor/steps/template_commands.h"
 #include "ui/messages/messages_page.h"
 #include "ui/shell/pages.h"
 
@@ -137,6 +139,23 @@ private Q_SLOTS:
         QVERIFY(input.contains("neighbour") && !input.contains(patient));
     }
 
+    void aStoredMessageBecomesATemplateByChoice()
+    {
+        m_user->window()->navigateTo({PageId::Steps, m_id});
+        QVERIFY(waitForIdle());
+        const auto hasMenu = [](const TemplateCommands *each) { return each->templateMenu(); };
+        const auto sides = m_user->page()->findChildren<TemplateCommands *>();
+        TemplateCommands *outbound = *std::ranges::find_if(sides, hasMenu);
+        for (const char *answer : {"deidentify", "keepPatientData"}) {
+            Q_EMIT outbound->templateMenu()->messageChosen(1);
+            keepQuestion("patientDataQuestion", "templateQuestion");
+            QVERIFY(!outbound->content().contains(patient));
+            QVERIFY(m_user->click(answer) && waitForIdle());
+            QVERIFY(outbound->content().contains("PID|"));
+        }
+        QVERIFY(outbound->content().contains(patient));
+    }
+
     void aMissedPortCanStayClosed()
     {
         QVERIFY(await(services().broker.goOnline(0)));
@@ -222,11 +241,11 @@ private:
         m_user->window()->registry()->run(u"channel.export"_s);
     }
 
-    void keepQuestion(const char *name) const
+    void keepQuestion(const char *name, const char *picture = nullptr) const
     {
         QWidget *question = m_user->see(name);
         QVERIFY(question);
-        keepScreen(*question, QLatin1String(name));
+        keepScreen(*question, QLatin1String(picture ? picture : name));
     }
 
     static QByteArray contentsOf(const QString &folder, const QStringList &names = {})

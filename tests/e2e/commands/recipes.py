@@ -437,7 +437,8 @@ def tls(box, commands):
 @recipe("Connect a client program")
 def broker_client(box, program):
     port = str(reserve_port())
-    box.serve_broker(port=port)
+    box.serve(options=["--broker-port", port])
+    box.run("broker", "set-user", "lab", *box.files(["PASSWORD"]))
     command = [sys.executable, "-c", program.replace("5672", port)]
     expect(subprocess.check_output(command, text=True), "An order\n")
     expect(box.json("broker", "browse", "queue://orders")[0]["messages"], [])

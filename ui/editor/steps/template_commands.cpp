@@ -12,7 +12,9 @@
 #include "ui/common/document/table_edits.h"
 #include "ui/common/widgets/exclusive_choice.h"
 #include "ui/common/widgets/message_bar.h"
+#include "ui/common/widgets/open_question.h"
 #include "ui/common/widgets/text.h"
+#include "ui/editor/preview/preview_session.h"
 #include "ui/editor/preview/previews.h"
 #include "ui/editor/preview/sample_menu.h"
 #include "ui/editor/steps/template_choices.h"
@@ -126,9 +128,8 @@ void TemplateCommands::fillTemplateMenu()
     QMenu *menu = m_typeMenu;
     menu->addSeparator();
     if (m_side == TemplateSide::Inbound) {
-        QAction *keep = menu->addAction(
-            tr("Save the sample as the inbound template"), this,
-            [this] { takeMessage(m_previewed, tr("Save the sample as the inbound template")); });
+        QAction *keep = menu->addAction(tr("Save the sample as the inbound template"), this,
+                                        &TemplateCommands::takeSample);
         connect(menu, &QMenu::aboutToShow, keep, [this, keep] {
             keep->setEnabled(!m_previewed.isEmpty() && m_previewed != content());
         });
@@ -293,8 +294,43 @@ void TemplateCommands::takeStored(MessageId messageId)
                                             : message.error().message);
                       return;
                   }
-                  takeMessage(bytes, tr("Load message %1 as the template").arg(messageId));
+                  askBeforeTaking(bytes, tr("Load message %1 as the template").arg(messageId));
               });
+}
+
+void TemplateCommands::takeSample()
+{
+    const QString undoText = tr("Save the sample as the inbound template");
+    const bool isFromStored = m_previews.session(m_document.id()).sample().message.messageId > 0;
+    if (isFromStored)
+        askBeforeTaking(m_previewed, undoText);
+    else
+        takeMessage(m_previewed, undoText);
+}
+
+void TemplateCommands::askBeforeTaking(const QByteArray &stored, const QString &undoText)
+{
+    const auto taking = [this, undoText, list = m_list](const QByteArray &content) {
+        return [this, undoText, list, content] {
+            if (list == m_list)
+                takeMessage(content, undoText);
+        };
+    };
+    whenReady(
+        this, m_previews.services().tests.deidentify({{.input = stored}}),
+        [this, stored, taking](const Result<Deidentified> &result) {
+            OpenQuestion question{u"patientDataQuestion"_s,
+                                  tr("Use a stored message as the template?"),
+                                  tr("The template is saved with the channel, so exports and git "
+                                     "get its patient data."),
+                                  {{u"keepPatientData"_s, tr("Use it as it is"), taking(stored)}}};
+            if (result) {
+                question.answers.insert(
+                    question.answers.begin(),
+                    {u"deidentify"_s, tr("De-identify it"), taking(result->draft.test.input)});
+            }
+            askOpenQuestion(m_pane, question);
+        });
 }
 
 void TemplateCommands::takeMessage(const QByteArray &content, const QString &undoText)

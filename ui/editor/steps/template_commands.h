@@ -80,6 +80,8 @@ private:
     void chooseFhirResource();
     void addBundleEntry();
     void takeStored(MessageId messageId);
+    void takeSample();
+    void askBeforeTaking(const QByteArray &stored, const QString &undoText);
     void takeMessage(const QByteArray &content, const QString &undoText);
     void edit(const QString &undoText, const ChannelDocument::Change &change,
               const QString &mergeKey = {});
