@@ -3,6 +3,7 @@
 
 #include "engine/authoring/connector_types.h"
 #include "engine/connectors/tls_properties.h"
+#include "engine/model/config/retry_settings.h"
 #include "engine/model/settings/connector_content.h"
 #include "engine/model/settings/property_values.h"
 
@@ -62,14 +63,14 @@ PropertyGroup groupOf(const PropertySpec &spec, ConnectorMode mode)
         || (spec.kind == PropertyKind::Password && !spec.protectsOutput))
         return PropertyGroup::Authentication;
     const bool isAboutResponse = mode == ConnectorMode::Destination
-        ? name.toLower().contains("response")
-        : name.startsWith("response") || name == "firstResponse"
-            || name == "respondOnNewConnection";
+        ? name.toLower().contains("response") || spec.key == RetrySettings::failsOnNackKey
+        : name.startsWith("response") || name == "respondOnNewConnection";
     if (isAboutResponse)
         return PropertyGroup::Response;
 
-    static const QByteArrayList content{"updateMode", "processBatch", "outputAppend",
-                                        "errorOnExists"};
+    static const QByteArrayList content{
+        "updateMode", "aggregateResults",      "outputAppend",    "errorOnExists",
+        "fileFilter", "afterProcessingAction", "moveToDirectory", "moveToFileName"};
     return content.contains(name) ? PropertyGroup::Content : PropertyGroup::Automatic;
 }
 

@@ -111,9 +111,8 @@ void tst_FortyEdits::editTheDestinations()
     QVERIFY(isStep(m_person->write("field.properties/template", u"${message.rawData}"_s)));
     QVERIFY(isStep(m_person->chooseFromMenu("addDestination", {u"TCP Sender"_s})));
     QVERIFY(isStep(m_person->write("field.properties/remoteAddress", u"lab.test"_s)));
-    QVERIFY(m_person->clickTab("connectorTabs", u"Queue"_s));
     QVERIFY(isStep(
-        m_person->click("field.properties/destinationConnectorProperties/queueEnabled.onFailure")));
+        m_person->click("field.properties/destinationConnectorProperties/queueEnabled.always")));
     const int last = table()->model()->rowCount() - 1;
     QTest::mouseClick(table()->viewport(), Qt::LeftButton, {}, table()->orderRect(last).center());
     QVERIFY(isStep(true));

@@ -2,6 +2,7 @@
 #include "ui/common/forms/form_groups.h"
 
 #include "engine/authoring/connector_forms.h"
+#include "engine/model/config/retry_settings.h"
 #include "ui/common/forms/property_text.h"
 
 #include <QCoreApplication>
@@ -42,9 +43,10 @@ FormGroup dataTypeGroupOf(const PropertySpec &spec)
 
 // The order of a connector's groups.
 enum class GroupOrder {
-    Main,
-    Content,
+    Address,
+    General,
     Connection,
+    Batch,
     Schedule,
     Table,
     Authentication,
@@ -59,11 +61,6 @@ struct OrderedGroup
     GroupOrder order;
     QString title;
 };
-
-bool isSourceForm(const std::vector<PropertySpec> &specs)
-{
-    return std::ranges::count(specs, QByteArray("sourceConnectorProperties"), parentElementOf) > 0;
-}
 
 bool isTableSetting(const PropertySpec &spec)
 {
@@ -88,26 +85,60 @@ const PropertySpec *tableSettingOf(const PropertySpec &spec, const std::vector<P
     return table == specs.end() ? nullptr : &*table;
 }
 
-// Returns the group of the settings that belong to no other. It comes first if the connector cannot
-// be set up without it.
-OrderedGroup generalGroupOf(const std::vector<PropertySpec> &specs,
-                            const std::vector<PropertySpec> &address)
+// Returns the group of the settings that belong to no other. It is General if the connector has no
+// address line, because it cannot be set up without them.
+OrderedGroup remainingGroupOf(const std::vector<PropertySpec> &specs,
+                              const std::vector<PropertySpec> &address)
 {
+    if (address.empty())
+        return {GroupOrder::General, generalTitle()};
     const bool polls =
         std::ranges::count(specs, QByteArray("pollConnectorProperties"), parentElementOf) > 0;
     const bool isAboutFiles = std::ranges::any_of(address, [polls](const PropertySpec &spec) {
         return spec.protocolKey.isEmpty() ? spec.kind == PropertyKind::Folder : polls;
     });
-    if (isAboutFiles)
-        return {polls ? GroupOrder::Main : GroupOrder::Connection, FormGroupsTr::tr("Files")};
-    return {address.empty() ? GroupOrder::Main : GroupOrder::Connection,
-            FormGroupsTr::tr("Connection")};
+    return {GroupOrder::Connection,
+            isAboutFiles ? FormGroupsTr::tr("Files") : FormGroupsTr::tr("Connection")};
+}
+
+// The order of the settings in General.
+enum class GeneralOrder { Input, Template, Queue, Response, Code };
+
+// Returns nothing for a setting that is neither about the queue nor about the response.
+std::optional<GeneralOrder> deliveryOrderOf(const PropertySpec &spec,
+                                            const std::vector<PropertySpec> &specs)
+{
+    if (spec.key.endsWith("/queueEnabled") || spec.key.endsWith("/sendFirst")
+        || spec.key.endsWith("/respondAfterProcessing"))
+        return GeneralOrder::Queue;
+
+    const auto isValidation = [](const PropertySpec &each) {
+        return each.key.endsWith("/validateResponse") && each.defaultValue == "true";
+    };
+    const bool judgesResponse = std::ranges::any_of(specs, isValidation)
+        ? isValidation(spec)
+        : spec.key == RetrySettings::failsOnNackKey;
+    if (judgesResponse || spec.key.endsWith("/responseVariable"))
+        return GeneralOrder::Response;
+    return std::nullopt;
+}
+
+// Code is last, since it takes all the height that is left.
+GeneralOrder generalOrderOf(const PropertySpec &spec, const std::vector<PropertySpec> &specs)
+{
+    if (isEditorKind(spec.kind))
+        return isCode(spec) ? GeneralOrder::Code : GeneralOrder::Template;
+    return deliveryOrderOf(spec, specs).value_or(GeneralOrder::Input);
 }
 
 std::optional<OrderedGroup> connectorGroupOf(const PropertySpec &spec,
                                              const std::vector<PropertySpec> &specs)
 {
     using enum GroupOrder;
+    if (deliveryOrderOf(spec, specs))
+        return OrderedGroup{General, generalTitle()};
+    if (spec.key.endsWith("/processBatch") || spec.key.endsWith("/firstResponse"))
+        return OrderedGroup{Batch, batchTitle()};
     if (spec.group == PropertyGroup::Authentication)
         return OrderedGroup{Authentication, FormGroupsTr::tr("Authentication")};
     if (spec.group == PropertyGroup::Tls)
@@ -124,14 +155,13 @@ std::optional<OrderedGroup> connectorGroupOf(const PropertySpec &spec,
     const bool choosesScript = std::ranges::count(specs, spec.key, &PropertySpec::scriptWhenKey)
         > 0;
     if ((isContent && !isRare) || choosesScript)
-        return OrderedGroup{Content, contentTitle()};
+        return OrderedGroup{General, generalTitle()};
 
     const QByteArray head = parentElementOf(spec);
     constexpr QByteArrayView queueElement = "destinationConnectorProperties";
-    if (head == queueElement || spec.shownWhenKey.startsWith(queueElement))
+    if (head == queueElement || spec.shownWhenKey.startsWith(queueElement)
+        || head == "sourceConnectorProperties")
         return OrderedGroup{Queue, FormGroupsTr::tr("Queue")};
-    if (head == "sourceConnectorProperties")
-        return OrderedGroup{Queue, FormGroupsTr::tr("Queue and threads")};
     if (head == "pollConnectorProperties")
         return OrderedGroup{Schedule, FormGroupsTr::tr("Schedule")};
     if (isRare)
@@ -159,38 +189,29 @@ void raiseUnnamedSwitches(std::vector<PropertySpec> &specs)
     }
 }
 
-// Moves each switch before the first setting of `specs` that it reveals. It may come from one of
-// the `later` groups.
-void raiseSwitches(std::vector<PropertySpec> &specs, std::span<FormGroup> later)
+// Moves each switch before the first setting that it reveals.
+void raiseSwitches(std::vector<PropertySpec> &specs)
 {
-    const auto take = [](std::vector<PropertySpec> &from, size_t start, const QByteArray &key) {
-        const auto found = std::ranges::find(from.begin() + qsizetype(start), from.end(), key,
-                                             &PropertySpec::key);
-        std::optional<PropertySpec> taken;
-        if (found != from.end()) {
-            taken = *found;
-            from.erase(found);
-        }
-        return taken;
-    };
-
-    for (size_t at = 0; at < specs.size();) {
-        const QByteArray key = specs[at].shownWhenKey;
-        std::optional<PropertySpec> raised = take(specs, at + 1, key);
-        for (size_t group = 0; !raised && group < later.size(); ++group)
-            raised = take(later[group].specs, 0, key);
-        if (raised)
-            specs.insert(specs.begin() + qsizetype(at), *raised);
+    for (auto spec = specs.begin(); spec != specs.end();) {
+        const auto own = std::ranges::find(spec + 1, specs.end(), spec->shownWhenKey,
+                                           &PropertySpec::key);
+        if (own == specs.end())
+            ++spec;
         else
-            ++at;
+            std::rotate(spec, own, own + 1);
     }
 }
 
 } // namespace
 
-QString contentTitle()
+QString generalTitle()
 {
-    return FormGroupsTr::tr("Content");
+    return FormGroupsTr::tr("General");
+}
+
+QString batchTitle()
+{
+    return FormGroupsTr::tr("Batch");
 }
 
 std::vector<FormGroup> dataTypeGroups(const std::vector<PropertySpec> &specs)
@@ -207,30 +228,28 @@ std::vector<FormGroup> dataTypeGroups(const std::vector<PropertySpec> &specs)
 std::vector<FormGroup> connectorGroups(const std::vector<PropertySpec> &specs)
 {
     const std::vector<PropertySpec> address = authoring::addressSpecs(specs);
-    const OrderedGroup general = generalGroupOf(specs, address);
+    const OrderedGroup remaining = remainingGroupOf(specs, address);
     std::vector<FormGroup> groups{{{}, FormColumn::Left, address},
-                                  {contentTitle(), FormColumn::Left, {}}};
-    std::map<QString, GroupOrder> orders{{QString(), GroupOrder::Main},
-                                         {contentTitle(), GroupOrder::Content}};
+                                  {generalTitle(), FormColumn::Left, {}}};
+    std::map<QString, GroupOrder> orders{{QString(), GroupOrder::Address},
+                                         {generalTitle(), GroupOrder::General}};
     for (const PropertySpec &spec : specs) {
         if (std::ranges::count(address, spec.key, &PropertySpec::key) > 0)
             continue;
-        const OrderedGroup group = connectorGroupOf(spec, specs).value_or(general);
+        const OrderedGroup group = connectorGroupOf(spec, specs).value_or(remaining);
         orders.emplace(group.title, group.order);
         addToGroup(groups, {group.title, FormColumn::Left, {}}, spec);
     }
 
     std::ranges::stable_sort(groups, {},
                              [&orders](const FormGroup &group) { return orders.at(group.title); });
-    for (FormGroup &group : groups)
-        std::ranges::stable_sort(group.specs, {},
-                                 [](const PropertySpec &spec) { return isEditorKind(spec.kind); });
-
-    // What a switch reveals must not push it down. The groups of a source are on one page.
-    for (size_t at = 1; at < groups.size(); ++at) {
-        raiseUnnamedSwitches(groups[at].specs);
-        raiseSwitches(groups[at].specs,
-                      std::span(groups).subspan(isSourceForm(specs) ? at + 1 : groups.size()));
+    for (FormGroup &group : std::span(groups).subspan(1)) {
+        std::ranges::stable_sort(group.specs, {}, [&specs](const PropertySpec &spec) {
+            return generalOrderOf(spec, specs);
+        });
+        // What a switch reveals must not push it down.
+        raiseUnnamedSwitches(group.specs);
+        raiseSwitches(group.specs);
     }
     return groups;
 }

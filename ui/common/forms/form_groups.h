@@ -25,11 +25,14 @@ std::vector<FormGroup> dataTypeGroups(const std::vector<PropertySpec> &specs);
 
 /// Groups the properties of a connector by their parent element, kind, rank and
 /// PropertySpec::group. The first group is the address, which has no title, and the others are
-/// tabs. The address and Content are always there, even if empty. Cannot fail and can be called
+/// tabs. The address and General are always there, even if empty. Cannot fail and can be called
 /// from any thread.
 std::vector<FormGroup> connectorGroups(const std::vector<PropertySpec> &specs);
-/// Returns the title of the group that has a connector's template or data type.
-QString contentTitle();
+/// Returns the title of the first tab. It has a connector's template or data type, its queue and
+/// its response.
+QString generalTitle();
+/// Returns the title of the tab with a source's settings for batches.
+QString batchTitle();
 
 /// Returns whether a setting of this kind has an editor with several lines.
 constexpr bool isEditorKind(PropertyKind kind)

@@ -28,7 +28,6 @@ constexpr double labelGap = 12;
 constexpr double maxLabelWidth = 176;
 constexpr double arrowWidth = 16;
 constexpr double minCodeHeight = 120;
-constexpr double minTemplateHeight = 64;
 
 QScrollArea *scrollAreaOf(QWidget *widget)
 {
@@ -113,9 +112,8 @@ int FormRow::labelHint() const
 {
     if (m_field->hasOwnLabel() || isCode(spec()))
         return 0;
-    return std::max(m_linkWidth,
-                    std::min(m_label->fontMetrics().horizontalAdvance(m_label->text()) + 2,
-                             scaled(maxLabelWidth, this)));
+    return std::min(m_label->fontMetrics().horizontalAdvance(m_label->text()) + 2,
+                    scaled(maxLabelWidth, this));
 }
 
 int FormRow::fieldHint() const
@@ -158,14 +156,8 @@ void FormRow::addLink(QWidget *link)
 {
     if (isCode(spec()))
         return m_grid->addWidget(link, 0, 1, Qt::AlignRight);
-    m_linkWidth = link->sizeHint().width();
-    m_grid->removeWidget(m_label);
-    auto *cell = new QVBoxLayout;
-    cell->setSpacing(0);
-    cell->addWidget(m_label);
-    cell->addWidget(link);
-    cell->addStretch();
-    m_grid->addLayout(cell, 0, 0);
+    link->setMinimumHeight(scaled(controlHeight, this));
+    m_grid->addWidget(link, 0, 2, Qt::AlignTop);
 }
 
 void FormRow::fillHeight()
@@ -173,10 +165,9 @@ void FormRow::fillHeight()
     m_field->fillHeight();
     // The editor's own size hint would make the form scroll.
     m_field->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
-    m_field->setMinimumHeight(scaled(isCode(spec()) ? minCodeHeight : minTemplateHeight, this));
-    const int row = isCode(spec()) ? 1 : 0;
-    m_grid->setRowMinimumHeight(row, m_field->minimumHeight());
-    m_grid->setRowStretch(row, 1);
+    m_field->setMinimumHeight(scaled(minCodeHeight, this));
+    m_grid->setRowMinimumHeight(1, m_field->minimumHeight());
+    m_grid->setRowStretch(1, 1);
 }
 
 void FormRow::setProblem(const QString &sentence)

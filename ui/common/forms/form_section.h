@@ -51,9 +51,10 @@ public:
     /// Hands over the line for errors and warnings, to be shown elsewhere. It must live as long as
     /// the row is used.
     QWidget *takeErrorLine();
-    /// Places `link` beside the label of an editor, where it takes no height, and takes ownership.
+    /// Places `link` beside an editor or its heading, where it takes no height, and takes
+    /// ownership.
     void addLink(QWidget *link);
-    /// Makes an editor take the height that the form has left.
+    /// Makes an editor of code take the height that the form has left.
     void fillHeight();
     /// Shows an error under the field. An empty string clears it.
     void setProblem(const QString &sentence);
@@ -71,7 +72,6 @@ private:
     PropertyField *m_field;
     ColorLabel *m_label;
     QGridLayout *m_grid;
-    int m_linkWidth = 0;
     ErrorLine *m_error;
     QString m_sentence;
     QString m_warning;

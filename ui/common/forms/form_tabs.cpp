@@ -9,7 +9,6 @@
 #include "ui/common/theme/style.h"
 
 #include <QBoxLayout>
-#include <QLabel>
 #include <QPainter>
 #include <QResizeEvent>
 #include <QTabBar>
@@ -24,7 +23,6 @@ namespace {
 constexpr double wideTabsFrom = 760;
 constexpr double tabColumnGap = 24;
 constexpr double maxTabColumnWidth = 560;
-constexpr double sectionEditorHeight = 200;
 constexpr double formTabHeight = 30;
 constexpr double minTabLabelWidth = 104;
 
@@ -106,8 +104,18 @@ private:
     }
 };
 
+bool hasStartingValue(const PropertyField &field, const PropertyTree &properties,
+                      const PropertyTree &starting)
+{
+    return std::ranges::all_of(field.keys(), [&](const QByteArray &key) {
+        const PropertyTree *now = properties.find(key);
+        const PropertyTree *first = starting.find(key);
+        return now && first && *now == *first;
+    });
+}
+
 void markTab(MarkedTabBar &bar, int tab, const std::vector<FormRow *> &rows,
-             const PropertyTree &properties)
+             const PropertyTree &properties, const PropertyTree &starting)
 {
     QStringList errors;
     QStringList warnings;
@@ -121,7 +129,8 @@ void markTab(MarkedTabBar &bar, int tab, const std::vector<FormRow *> &rows,
             warnings << label;
 
         // Every connector has its own template or script.
-        if (isEditorKind(row->spec().kind) || !row->field()->isChanged(properties))
+        if (isEditorKind(row->spec().kind) || !row->field()->isChanged(properties)
+            || hasStartingValue(*row->field(), properties, starting))
             continue;
         changes << label;
         if (isListKind(row->spec().kind) && label == bar.tabText(tab))
@@ -168,6 +177,12 @@ bool accompanies(const FormRow &left, const FormRow &right, const std::vector<Fo
     while (row && !haveSameCondition(left, *row))
         row = switchOf(*row, group);
     return row || left.spec().shownWhenKey.isEmpty();
+}
+
+// A template is usually one variable, and grows with its text instead.
+bool fillsTab(const FormRow *row)
+{
+    return isEditorKind(row->spec().kind) && isCode(row->spec());
 }
 
 // Deletes the items and inner layouts, but not the widgets.
@@ -229,7 +244,6 @@ void FormTabs::clear()
     m_shown.clear();
     m_readingOrder.clear();
     emptyLayout(*m_lines);
-    qDeleteAll(std::exchange(m_headings, {}));
 
     Rows rows = std::exchange(m_address, {});
     for (const Rows &tab : std::exchange(m_tabs, {}))
@@ -262,14 +276,10 @@ void FormTabs::addRow(const QString &title, FormRow *row)
         const QSignalBlocker blocker(m_bar);
         m_tabs.emplace_back();
         m_bar->addTab(title);
-        if (m_style == Style::Sections)
-            m_headings << makeFormHeading(title, this);
     }
     m_tabs.back().push_back(row);
-    if (isEditorKind(row->spec().kind))
+    if (fillsTab(row))
         row->fillHeight();
-    if (isEditorKind(row->spec().kind) && m_style == Style::Sections)
-        row->setFixedHeight(scaled(sectionEditorHeight, this));
 }
 
 void FormTabs::addAction(QWidget *button, QWidget *result)
@@ -288,16 +298,6 @@ FormTabs::Rows FormTabs::wantedRows(int tab) const
     return rows;
 }
 
-FormTabs::Rows FormTabs::wantedRows() const
-{
-    if (m_style == Style::Tabs)
-        return wantedRows(m_bar->currentIndex());
-    Rows rows;
-    for (int section = 0; section < m_bar->count(); ++section)
-        std::ranges::copy(wantedRows(section), std::back_inserter(rows));
-    return rows;
-}
-
 void FormTabs::refresh(const PropertyTree &properties)
 {
     for (FormRow *row : m_address)
@@ -313,18 +313,18 @@ void FormTabs::refresh(const PropertyTree &properties)
         }
         if (!rows.empty() && (current < 0 || m_bar->tabText(tab) == m_chosenTitle))
             current = tab;
-        markTab(*static_cast<MarkedTabBar *>(m_bar), tab, rows, properties);
+        markTab(*static_cast<MarkedTabBar *>(m_bar), tab, rows, properties, m_starting);
     }
     m_bar->setCurrentIndex(current);
-    m_bar->setVisible(current >= 0 && m_style == Style::Tabs);
+    m_bar->setVisible(current >= 0);
 
-    if (m_shown.empty() || wantedRows() != m_shown)
+    if (m_shown.empty() || wantedRows(current) != m_shown)
         arrange();
 }
 
 void FormTabs::reveal(const FormRow *row)
 {
-    for (size_t tab = 0; tab < m_tabs.size() && m_style == Style::Tabs; ++tab) {
+    for (size_t tab = 0; tab < m_tabs.size(); ++tab) {
         if (std::ranges::count(m_tabs[tab], row) > 0)
             m_bar->setCurrentIndex(int(tab));
     }
@@ -332,7 +332,7 @@ void FormTabs::reveal(const FormRow *row)
 
 void FormTabs::showFirstTab()
 {
-    for (int tab = 0; tab < m_bar->count() && m_style == Style::Tabs; ++tab) {
+    for (int tab = 0; tab < m_bar->count(); ++tab) {
         if (m_bar->isTabVisible(tab))
             return m_bar->setCurrentIndex(tab);
     }
@@ -343,14 +343,12 @@ bool FormTabs::isWide() const
     return width() >= scaled(wideTabsFrom, this);
 }
 
-// Hidden rows count too, so that no field moves when they appear.
+// Hidden rows and other tabs count too, so that the fields always stand in the same columns.
 int FormTabs::labelWidth() const
 {
     int width = 0;
-    for (int tab = 0; tab < m_bar->count(); ++tab) {
-        if (m_style == Style::Sections || tab == m_bar->currentIndex())
-            width = std::max(width, widestLabelOf(m_tabs[size_t(tab)]));
-    }
+    for (const Rows &tab : m_tabs)
+        width = std::max(width, widestLabelOf(tab));
     return width;
 }
 
@@ -372,7 +370,7 @@ void FormTabs::addLines(int tab)
         if (!fitsColumn(first)) {
             first->setMaximumWidth(QWIDGETSIZE_MAX);
             if (first->isWanted()) {
-                m_lines->addWidget(first, isEditorKind(first->spec().kind) ? 1 : 0);
+                m_lines->addWidget(first, fillsTab(first) ? 1 : 0);
                 m_readingOrder.push_back(first);
             }
             continue;
@@ -412,21 +410,12 @@ void FormTabs::addLines(int tab)
 
 void FormTabs::arrange()
 {
-    const Rows before = std::exchange(m_shown, wantedRows());
+    const Rows before = std::exchange(m_shown, wantedRows(m_bar->currentIndex()));
     m_readingOrder.clear();
     emptyLayout(*m_lines);
-    for (int tab = 0; tab < m_bar->count(); ++tab) {
-        if (QLabel *heading = m_headings.value(tab)) {
-            // An editor of code has a heading of its own.
-            const Rows rows = wantedRows(tab);
-            heading->setVisible(!rows.empty() && !isCode(rows.front()->spec()));
-            m_lines->addWidget(heading);
-        }
-        if (m_style == Style::Sections || tab == m_bar->currentIndex())
-            addLines(tab);
-    }
-    const auto isEditor = [](const FormRow *row) { return isEditorKind(row->spec().kind); };
-    if (m_style == Style::Sections || std::ranges::none_of(m_shown, isEditor))
+    if (m_bar->currentIndex() >= 0)
+        addLines(m_bar->currentIndex());
+    if (std::ranges::none_of(m_shown, fillsTab))
         m_lines->addStretch(1);
 
     m_addressLine->setDirection(isWide() ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);

@@ -6,7 +6,6 @@
 #include <QWidget>
 
 class QBoxLayout;
-class QLabel;
 class QTabBar;
 
 namespace millrace::ui {
@@ -14,8 +13,7 @@ namespace millrace::ui {
 class FormRow;
 
 /// Arranges the rows of a connector's PropertyForm: a line with the type and the address, and below
-/// it groups, as tabs or as the sections of one page. Tabs show whether they have a changed value
-/// or a problem.
+/// it the groups as tabs. Tabs show whether they have a changed value or a problem.
 ///
 /// A row's place does not depend on any value. It has a line and a column, below the setting that
 /// reveals it, so a change moves nothing above or beside that setting.
@@ -25,13 +23,11 @@ class FormTabs : public QWidget
     Q_OBJECT
 
 public:
-    enum class Style { Tabs, Sections };
-
     /// `lead` begins the address line. Takes ownership of it.
     FormTabs(QWidget *lead, QWidget *parent);
 
-    /// Call it before adding rows.
-    void setGroupStyle(Style style) { m_style = style; }
+    /// Sets the values of a new connector, which do not count as changed.
+    void setStartingValues(PropertyTree values) { m_starting = std::move(values); }
     /// Deletes the rows and actions. A later tab with the current one's title becomes current.
     void clear();
     /// Adds `row` to the tab `title`, or to the address line if that is empty. Takes ownership.
@@ -59,7 +55,6 @@ private:
 
     Rows wantedRows(int tab) const;
     bool isWide() const;
-    Rows wantedRows() const;
     int labelWidth() const;
     void addLines(int tab);
     void arrange();
@@ -69,11 +64,10 @@ private:
     QBoxLayout *m_addressLine;
     QBoxLayout *m_results;
     QBoxLayout *m_lines;
-    Style m_style = Style::Tabs;
-    QList<QLabel *> m_headings; ///< One for each group, if they are sections.
+    PropertyTree m_starting;
     Rows m_address;
     std::vector<Rows> m_tabs;
-    Rows m_shown; ///< The wanted rows of the current tab, or of all sections.
+    Rows m_shown; ///< The wanted rows of the current tab.
     Rows m_readingOrder; ///< The same, line by line.
     QWidgetList m_actions;
     QString m_chosenTitle;

@@ -53,7 +53,7 @@ public:
     PropertyField *field(const QByteArray &key) const;
     /// Places `widget` under the field for `key`, which must exist. The next show() deletes it.
     void addBelow(const QByteArray &key, QWidget *widget);
-    /// Places `link` at the label of the editor for `key`, which must exist, like addBelow().
+    /// Places `link` beside the editor for `key`, which must exist, like addBelow().
     void addLink(const QByteArray &key, QWidget *link);
     /// Returns the field that last had the focus, or null.
     PropertyField *currentField() const { return m_current; }

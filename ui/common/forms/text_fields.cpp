@@ -2,6 +2,7 @@
 #include "ui/common/forms/text_fields.h"
 
 #include "engine/base/literals.h"
+#include "ui/common/forms/form_groups.h"
 #include "ui/common/forms/property_text.h"
 #include "ui/common/forms/template_highlighter.h"
 #include "ui/common/theme/fonts.h"
@@ -10,6 +11,7 @@
 #include "ui/common/widgets/engine_path.h"
 #include "ui/common/widgets/field_width.h"
 
+#include <QAbstractTextDocumentLayout>
 #include <QFileDialog>
 #include <QHBoxLayout>
 #include <QLabel>
@@ -201,6 +203,8 @@ MultiLineField::MultiLineField(PropertySpec fieldSpec, QWidget *parent)
     }
     adopt(m_text);
     fitHeight();
+    connect(m_text->document()->documentLayout(), &QAbstractTextDocumentLayout::documentSizeChanged,
+            this, &MultiLineField::fitHeight);
     connect(m_text, &QPlainTextEdit::textChanged, this, [this] {
         const QString text = m_text->toPlainText();
         if (text == m_lastText)
@@ -245,11 +249,11 @@ void MultiLineField::fitHeight()
 {
     if (m_text->sizePolicy().verticalPolicy() != QSizePolicy::Fixed)
         return; // See fillHeight().
-    constexpr int typicalColumns = 40; // Long lines wrap.
-    const int needed = std::max(m_text->blockCount(),
-                                m_text->document()->characterCount() / typicalColumns);
-    const int lines = std::clamp(needed, minVisibleLines, maxVisibleLines);
-    m_text->setFixedHeight(m_text->fontMetrics().lineSpacing() * lines + scaled(16, this));
+    // The size of a plain text's layout is in lines, including those that wrapping adds.
+    const int needed = std::max(m_text->blockCount(), int(m_text->document()->size().height()));
+    const bool isTemplate = spec().use == PropertyUse::Template && !isCode(spec());
+    const int lines = std::clamp(needed, isTemplate ? 1 : minVisibleLines, maxVisibleLines);
+    m_text->setFixedHeight(m_text->fontMetrics().lineSpacing() * lines + scaled(13, this));
 }
 
 } // namespace millrace::ui

@@ -30,16 +30,16 @@ QHBoxLayout *rowLayout(QWidget *field)
     return layout;
 }
 
-// The box is as wide as its longest item, and needs that width only up to the medium one.
+// The box has the least of the fields' widths that shows its longest item.
 void addBox(QHBoxLayout *layout, QComboBox *box)
 {
     box->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     box->setMinimumContentsLength(8);
+    const int needed = box->sizeHint().width();
     const int medium = pixelsOf(FieldWidth::Medium, box);
-    box->setMinimumWidth(std::min(box->sizeHint().width(), medium));
-    if (box->isEditable()) // What is typed may be longer.
-        box->setMaximumWidth(std::max(box->sizeHint().width(), medium));
-    layout->addWidget(box, box->isEditable() ? 1 : 0);
+    box->setMinimumWidth(std::min(needed, medium));
+    box->setMaximumWidth(needed <= medium ? medium : pixelsOf(FieldWidth::Full, box));
+    layout->addWidget(box, 1);
     layout->addStretch();
 }
 

@@ -71,17 +71,18 @@ void offerDestinationsAsResponse(std::vector<PropertySpec> &specs, const Channel
                                      connectorLabel(destination.metaDataId, destination.name)});
 }
 
-// Content begins with the data type, the first of `inbound`. The batch settings follow their
-// switch.
+// General begins with the data type, the first of `inbound`. The others are about batches.
 void addInboundSpecs(std::vector<FormGroup> &groups, const std::vector<PropertySpec> &inbound)
 {
-    std::vector<PropertySpec> &specs =
-        std::ranges::find(groups, contentTitle(), &FormGroup::title)->specs;
-    specs.insert(specs.begin(), inbound.front());
-    std::ranges::stable_sort(specs, {},
-                             [](const PropertySpec &spec) { return spec.key == processBatchKey; });
-    specs.insert(specs.end(), inbound.begin() + 1, inbound.end());
-    std::ranges::stable_sort(specs, {},
+    std::vector<PropertySpec> &general =
+        std::ranges::find(groups, generalTitle(), &FormGroup::title)->specs;
+    general.insert(general.begin(), inbound.front());
+
+    const auto batch = std::ranges::find(groups, batchTitle(), &FormGroup::title);
+    if (batch == groups.end()) // The connector type is not supported.
+        return;
+    batch->specs.insert(batch->specs.end(), inbound.begin() + 1, inbound.end());
+    std::ranges::stable_sort(batch->specs, {},
                              [](const PropertySpec &spec) { return isEditorKind(spec.kind); });
 }
 
@@ -278,8 +279,8 @@ void ConnectorPane::rebuild()
             && authoring::isUnusedProviderSetting(key, *properties);
         return !isForOtherBrokers && authoring::settingApplies(*type, key, *properties);
     });
-    m_form->tabs()->setGroupStyle(connector->isSource() ? FormTabs::Style::Sections
-                                                        : FormTabs::Style::Tabs);
+    if (isKnown)
+        m_form->tabs()->setStartingValues({{}, {}, {}, {authoring::startingProperties(*type)}});
     m_form->show(
         groups, [id = m_id](PropertyTree &document) { return connectorElement(document, id); },
         QString::number(m_id));

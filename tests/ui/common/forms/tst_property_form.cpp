@@ -163,7 +163,7 @@ private Q_SLOTS:
         add(types.front());
         QCOMPARE(properties().child("loft")->attribute("class"), QByteArray("test.Loft"));
         const std::vector<FormGroup> groups = connectorGroups(types.front().properties);
-        const FormGroup &content = *std::ranges::find(groups, contentTitle(), &FormGroup::title);
+        const FormGroup &content = *std::ranges::find(groups, generalTitle(), &FormGroup::title);
         QVERIFY(std::ranges::count(content.specs, QByteArray("note"), &PropertySpec::key) == 1);
 
         ConnectorPane pane(*m_document, types, *m_channels);

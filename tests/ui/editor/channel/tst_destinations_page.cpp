@@ -150,7 +150,6 @@ private:
             updateOptionalElements(type, properties, spec.key);
         }
     }
-    // A source has one page instead.
     QList<int> shownTabs()
     {
         QList<int> shown;
@@ -367,9 +366,7 @@ private Q_SLOTS:
                 setConnectorType(tree, id, type, nullptr);
                 showMostSettings(type, *connectorElement(tree, id)->child("properties"));
             }));
-            // A source has all of its sections on one page.
-            flaws << flawsOfTabs(name + u" with everything"_s,
-                                 isSource ? Qt::Horizontal : Qt::Horizontal | Qt::Vertical);
+            flaws << flawsOfTabs(name + u" with everything"_s, Qt::Horizontal | Qt::Vertical);
         }
         QVERIFY2(flaws.isEmpty(), qPrintable(flaws.join(u"; "_s)));
     }
@@ -400,6 +397,85 @@ private Q_SLOTS:
         for (const QString &flaw : std::as_const(flaws))
             qWarning("FLAW %s", qPrintable(flaw));
         QVERIFY(flaws.isEmpty() && triedCount > 200);
+    }
+
+    void aConnectorOpensOnItsQueueAndResponse()
+    {
+        QVERIFY(start(u"TCP Sender"_s));
+        const MetaDataId destination = document()->channel().destinations.front().metaDataId;
+        for (const ConnectorTypeInfo &type : authoring::connectorTypes()) {
+            const bool isSource = type.mode == ConnectorMode::Source;
+            QVERIFY(window().open(u"channel"_s, {isSource ? u"source"_s : u"destinations"_s}));
+            QVERIFY(edit([&](PropertyTree &tree) {
+                setConnectorType(tree, isSource ? sourceMetaDataId : destination, type, nullptr);
+            }));
+            QCOMPARE(tabs()->tabText(tabs()->currentIndex()), u"General"_s);
+            const QString key = isSource
+                ? u"sourceConnectorProperties/responseVariable"_s
+                : u"destinationConnectorProperties/queueEnabled.onFailure"_s;
+            QVERIFY2(window().find(qPrintable(u"field.properties/"_s + key)),
+                     qPrintable(type.transportName));
+        }
+    }
+
+    void aTemplateHasOneLineAndGrows()
+    {
+        QVERIFY(start(u"TCP Sender"_s));
+        for (const QString &key : {u"queueEnabled.onFailure"_s, u"validateResponse"_s})
+            QVERIFY(isInSight(u"field.properties/destinationConnectorProperties/"_s + key));
+        const auto *box = window().find<QPlainTextEdit>("field.properties/template");
+        const int line = box->fontMetrics().lineSpacing();
+        QVERIFY(box->height() < 2 * line + 4);
+        for (const QString &text : {u"a\nb\nc"_s, u"word "_s.repeated(70)}) {
+            QVERIFY(configure({u"template="_s + text}));
+            QVERIFY(box->height() >= 3 * line);
+            QCOMPARE(box->verticalScrollBar()->maximum(), 0);
+        }
+    }
+
+    void queuesFollowTheStorageModeAndTheResponse()
+    {
+        QVERIFY(start(u"TCP Sender"_s));
+        const MetaDataId id = document()->channel().destinations.front().metaDataId;
+        const auto queues = [&] {
+            return DestinationSettings::from(document()->channel().connector(id)->properties)
+                .queueEnabled;
+        };
+        const auto set = [this](const char *path, const QByteArray &value) {
+            return edit([&](PropertyTree &tree) { tree.set(path, value); });
+        };
+        const auto changeType = [&](const QString &from, const QString &to) {
+            return edit([&](PropertyTree &tree) {
+                setConnectorType(tree, id, typeNamed(to), &typeNamed(from));
+            });
+        };
+        const auto lacksStorage = [this] {
+            return std::ranges::any_of(
+                window().engine().channels().checkChannel(document()->channel()).result(),
+                [](const ChannelProblem &each) {
+                    return each.is("insufficient-storage-mode"_code);
+                });
+        };
+
+        constexpr char noSourceQueue[] =
+            "sourceConnector/properties/sourceConnectorProperties/respondAfterProcessing";
+        QVERIFY(queues() && set(noSourceQueue, "false"));
+        for (const char *mode : {"RAW", "METADATA", "DISABLED"})
+            QVERIFY(set("properties/messageStorageMode", mode) && !queues() && !lacksStorage());
+        QVERIFY(changeType(u"TCP Sender"_s, u"HTTP Sender"_s) && !queues());
+        QVERIFY(set("properties/messageStorageMode", "PRODUCTION") && queues());
+        QCOMPARE(document()->tree().value(noSourceQueue), "false");
+
+        QVERIFY(changeType(u"HTTP Sender"_s, u"Channel Writer"_s) && !queues());
+        QVERIFY(set("properties/messageStorageMode", "RAW"));
+        QVERIFY(changeType(u"Channel Writer"_s, u"HTTP Sender"_s) && !queues());
+        QVERIFY(set("properties/messageStorageMode", "PRODUCTION") && queues());
+
+        constexpr char response[] =
+            "sourceConnector/properties/sourceConnectorProperties/responseVariable";
+        QVERIFY(set(noSourceQueue, "true"));
+        QVERIFY(set(response, 'd' + QByteArray::number(id)) && !queues());
+        QVERIFY(set(response, "None") && queues());
     }
 
     void aFieldSaysWhatZeroMeansAndWaitsWithItsWarning()
@@ -702,6 +778,7 @@ private Q_SLOTS:
         QVERIFY(edit([](PropertyTree &tree) {
             setConnectorType(tree, sourceMetaDataId, typeNamed(u"File Reader"_s), nullptr);
             tree.set("sourceConnector/properties/host", QDir::tempPath().toUtf8());
+            tree.set("sourceConnector/properties/afterProcessingAction", "NONE");
         }));
         const char *notice = "problem.properties/afterProcessingAction";
         QVERIFY(isInSight(QLatin1String(notice)));
