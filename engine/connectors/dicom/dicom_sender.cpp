@@ -6,6 +6,7 @@
 #include "engine/connectors/base64_text.h"
 #include "engine/connectors/dicom/dicom_settings.h"
 #include "engine/connectors/dicom/storage_commitment.h"
+#include "engine/connectors/retry_properties.h"
 #include "engine/connectors/send_failure.h"
 #include "engine/connectors/shared_properties.h"
 #include "engine/connectors/tls_properties.h"
@@ -149,6 +150,17 @@ Response responseToStore(quint16 status)
     return response;
 }
 
+// Unlike a lack of resources or of authorization, these concern only this object (PS3.4 B.2.3).
+bool refusesObject(quint16 status)
+{
+    constexpr quint16 processingFailure = 0x0110, invalidInstance = 0x0117,
+                      unsupportedClass = 0x0122;
+    const bool cannotUnderstand = status >> 12 == 0xc;
+    const bool doesNotMatchClass = status >> 8 == 0xa9;
+    return cannotUnderstand || doesNotMatchClass || status == processingFailure
+        || status == invalidInstance || status == unsupportedClass;
+}
+
 Result<void> openReportPort(StorageCommitment &commitment, const ConnectorContext &context,
                             const PropertyTree &settings)
 {
@@ -235,6 +247,7 @@ ConnectorType DicomSender::descriptor()
     type.createDestination = createDicomSender;
     type.addAction(testConnectionAction("port"), echoDicomServer);
     addDicomTlsSettings(type, TlsRole::Client);
+    addGiveUpSetting(type);
     return type;
 }
 
@@ -259,6 +272,7 @@ Response DicomSender::send(const OutgoingMessage &message, std::stop_token stop)
                                 endpoint());
     if (response)
         return *response;
+    message.advise({.refusesMessage = progress == SendResult::Refused}); // Its SOP class or syntax.
     const ErrorCode code = response.error().code;
     const bool isPermanent = code == ErrorCode::Invalid || code == ErrorCode::Corrupt;
     return sendFailure(isPermanent ? MessageStatus::Error : MessageStatus::Queued, progress,
@@ -289,6 +303,7 @@ Result<Response> DicomSender::transfer(const OutgoingMessage &message,
 
     const Budget::Suspension suspension; // Giving up now would send the object again.
     Response response = responseToStore(reply.status);
+    message.advise({.refusesMessage = refusesObject(reply.status)});
     if (needsCommitment && response.status == MessageStatus::Sent) {
         if (const auto kept = commitment.confirm(association, commitmentContextId, stop); !kept) {
             response = sendFailure(
