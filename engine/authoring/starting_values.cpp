@@ -70,6 +70,7 @@ const std::vector<StartingValue> &startingTable()
         {"File Writer", "errorOnExists", "true"},
         {"File Writer", "temporary", "true"},
         {"Document Writer", "outputPattern", QByteArray(startingFileStem) + ".pdf"},
+        {"Document Writer", "pluginProperties/millrace.FileExists/action", "ERROR"},
     };
     return table;
 }

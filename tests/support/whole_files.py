@@ -122,6 +122,27 @@ def a_new_writer_replaces_nothing(box, server):
     box.wait_for("writer", sent=2, error=2, queued=0)
     expect(server.files(), others | {"out/b": b"b=3", "out/c": b"c=5"})
 
+    server.put("counted/1.hl7", [b"old"])
+    counted = {"host": f"{server.host}{server.prefix}/counted", "outputPattern": "${COUNT}.hl7"}
+    box.serve(server.writer("counted", **NEW_WRITER, **counted))
+    box.send("counted", b"new")
+    box.wait_for("counted", sent=1)
+    expect((server.get("counted/1.hl7"), server.get("counted/2.hl7")), (b"old", b"new"))
+
+
+def a_new_reader_moves_each_file_once(box, server):
+    server.start()
+    moving = {"afterProcessingAction": "MOVE", "moveToDirectory": "${fileDirectory}/processed"}
+    for text in "1", "2":
+        server.put("in/a.hl7", [text.encode()])
+        server.put("in/ward/a.hl7", [b"ward " + text.encode()])
+        box.serve(server.reader(directoryRecursion=True, **moving))
+        until(lambda: "in/ward/a.hl7" not in server.names(), "the last file to be moved")
+        box.engine.stop()
+    moved = {"in/processed/a.hl7": b"1", "in/ward/processed/a.hl7": b"ward 1"}
+    moved |= {"in/processed/a_2.hl7": b"2", "in/ward/processed/a_2.hl7": b"ward 2"}
+    expect((server.files(), received(box)), (moved, ["1", "ward 1", "2", "ward 2"]))
+
 
 def expect_no_retry(box, channel="writer"):
     """Checks the one message of a writer whose temporary file could not be renamed."""
@@ -137,4 +158,4 @@ SLOW_WRITERS = [
     a_daily_poll_takes_a_finished_file,
     keeps_a_file_that_grows_after_it_was_read,
 ]
-NAMES = [skips_unfinished_uploads, a_new_writer_replaces_nothing]
+NAMES = [skips_unfinished_uploads, a_new_reader_moves_each_file_once, a_new_writer_replaces_nothing]

@@ -144,6 +144,7 @@ Result<std::vector<FoundFile>> listFiles(FileSystem &fileSystem, const QByteArra
             FoundFile file{current, entry.name, entry.state, entry.variables};
             if (entry.isFolder) {
                 if (options.recursion == Recursion::On && file.path().size() < PATH_MAX
+                    && !options.skippedFolders.contains(entry.name)
                     && seen.insert(fileSystem.folderIdentity(file.path())).second)
                     folders.push_back(file.path());
             } else if (!(options.dotFiles == DotFiles::Ignored && entry.name.startsWith('.'))

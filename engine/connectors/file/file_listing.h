@@ -68,6 +68,7 @@ struct ListingOptions
     DotFiles dotFiles = DotFiles::Ignored;
     FileOrder order = FileOrder::ByDate;
     FileSizes sizes;
+    QByteArrayList skippedFolders; ///< The names of subfolders that are not listed.
 };
 
 /// Lists the matching files of `folder`, followed by those of its subfolders in name order. Fails

@@ -164,6 +164,17 @@ QByteArrayList binaryForDicom(const PropertyTree &, const ConnectorContent &cont
     return content.dataType == dicomName ? QByteArrayList{"true"} : QByteArrayList();
 }
 
+// Returns "done" for the move-to directory "${fileDirectory}/done", and nothing for other forms.
+// Reading that subfolder would send each file again, and move it deeper each time.
+std::optional<QByteArray> subfolderNamedBy(const QByteArray &target)
+{
+    static const QRegularExpression form(uR"(\A\$\{fileDirectory\}/([^/$]+)/*\z)"_s);
+    const QString name = form.match(QString::fromUtf8(target)).captured(1);
+    if (name.isEmpty() || name == u"." || name == u"..")
+        return std::nullopt;
+    return name.toUtf8();
+}
+
 // Returns whether the move-to directory is certainly one that is polled.
 bool movesWithinReach(const PropertyTree &properties)
 {
@@ -171,6 +182,8 @@ bool movesWithinReach(const PropertyTree &properties)
     QString target = properties.trimmed("moveToDirectory");
     if (target.isEmpty())
         return true;
+    if (subfolderNamedBy(target.toUtf8()))
+        return false;
     const QString scheme = properties.trimmed("scheme");
     if (isRemote(properties) && scheme != u"S3")
         folder = u'/' + folder.section(u'/', 1);
@@ -262,6 +275,13 @@ Result<FileReaderSettings> FileReaderSettings::from(const PropertyTree &properti
     s.errorReading = {unread->value_or(FileAction::None), errorFolder, errorName};
     if (*refused && properties.find("errorResponseAction"))
         s.errorResponse = AfterProcessingAction{**refused, errorFolder, errorName};
+
+    for (const AfterProcessingAction &how :
+         {s.afterProcessing, s.errorReading, s.errorResponse.value_or(AfterProcessingAction())}) {
+        const std::optional<QByteArray> subfolder = subfolderNamedBy(how.folder.source());
+        if (subfolder && how.action == FileAction::Move)
+            s.listing.skippedFolders.append(*subfolder);
+    }
     return s;
 }
 
