@@ -71,6 +71,8 @@ const std::vector<StartingValue> &startingTable()
         {"File Writer", "temporary", "true"},
         {"Document Writer", "outputPattern", QByteArray(startingFileStem) + ".pdf"},
         {"Document Writer", "pluginProperties/millrace.FileExists/action", "ERROR"},
+        {"Document Writer", "template",
+         R"(<html><body><pre style="white-space: pre-wrap">${message.encodedData}</pre></body></html>)"},
     };
     return table;
 }

@@ -377,8 +377,10 @@ class Kafka(Receiver):
         self.call("mock_broker_set_up" if is_up else "mock_broker_set_down", self.cluster, 1)
 
     def content(self, number):
-        # The client refuses a record of more than a megabyte.
-        return hl7(number) + (b"NTE|1||" + b"x" * (2 << 20) if number == REFUSED else b"")
+        if number == REFUSED:
+            produce, invalid_record = 0, 87
+            self.call("mock_push_request_errors", self.cluster, produce, 1, invalid_record)
+        return hl7(number)
 
     def read(self, topic, partition):
         self.call("consume_start", topic, partition, ctypes.c_int64(-2))
