@@ -54,6 +54,8 @@ private:
             return m_fake.dispatchStream(std::move(envelope), payload, options);
         }
         void forgetInput(const QString &) override {}
+        void rememberInput(const QString &) override {}
+        Result<bool> remembersInput(const QString &) override { return false; }
         Result<void> dispatchAll(const Fetch &) override { return needsRealChannel(); }
         Result<void> dispatchSeries(const Series &) override { return needsRealChannel(); }
         Result<void> storeAsError(const RawMessage &) override { return needsRealChannel(); }

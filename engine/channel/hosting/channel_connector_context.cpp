@@ -3,6 +3,7 @@
 
 #include "engine/base/check.h"
 #include "engine/base/literals.h"
+#include "engine/base/log.h"
 #include "engine/channel/batch.h"
 #include "engine/channel/channel.h"
 #include "engine/channel/destination.h"
@@ -84,6 +85,25 @@ Result<DispatchResult> ChannelConnectorContext::dispatchStream(RawMessage envelo
 void ChannelConnectorContext::forgetInput(const QString &inputId)
 {
     forgetBatchPosition(channel().compiled(), inputId);
+}
+
+void ChannelConnectorContext::rememberInput(const QString &inputId)
+{
+    const CompiledChannel &compiled = channel().compiled();
+    WriteBatch batch(compiled.config.id, StorageSettings{});
+    batch.storeBatchPosition({.firstId = 0, .inputId = inputId});
+    if (const auto stored = compiled.store->commit(std::move(batch), Durability::Durable); !stored)
+        Log::warning("channel", u"An input may be processed again after a restart"_s,
+                     {{"channel", compiled.config.name}, Log::reason(stored.error())});
+}
+
+Result<bool> ChannelConnectorContext::remembersInput(const QString &inputId)
+{
+    const CompiledChannel &compiled = channel().compiled();
+    const auto stored = compiled.store->openReader()->batchPosition(compiled.config.id, inputId);
+    if (!stored)
+        return Error{ErrorCode::Io, stored.error().message};
+    return stored->has_value();
 }
 
 Result<void> ChannelConnectorContext::dispatchAll(const Fetch &fetch)

@@ -33,6 +33,8 @@ public:
     Result<DispatchResult> dispatchStream(RawMessage envelope, ByteSource &payload,
                                           const StreamOptions &options) override;
     void forgetInput(const QString &inputId) override;
+    void rememberInput(const QString &inputId) override;
+    Result<bool> remembersInput(const QString &inputId) override;
     Result<void> dispatchAll(const Fetch &fetch) override;
     Result<void> dispatchSeries(const Series &series) override;
     Result<void> storeAsError(const RawMessage &input) override;

@@ -116,6 +116,11 @@ public:
                                                           const EarlyReply &early);
     /// Discards the progress stored for StreamOptions::inputId. A failure is logged.
     virtual void forgetInput(const QString &inputId) = 0;
+    /// Stores until forgetInput() that the channel has an input which the source could not confirm,
+    /// and so will get again. Blocks; a failure is logged.
+    virtual void rememberInput(const QString &inputId) = 0;
+    /// Returns whether rememberInput() was called, also before a restart. Blocks. Fails with Io.
+    virtual Result<bool> remembersInput(const QString &inputId) = 0;
     /// Produces messages that cannot be fetched a second time.
     using Fetch = std::function<Result<std::vector<RawMessage>>()>;
     /// Calls `fetch` and dispatches all of its messages, without replies, even if one fails or the

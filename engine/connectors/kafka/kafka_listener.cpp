@@ -13,8 +13,10 @@
 #include "engine/connectors/shared_properties.h"
 #include "engine/model/values/multi_map.h"
 
+#include <QCryptographicHash>
 #include <QUuid>
 
+#include <set>
 #include <thread>
 
 namespace millrace {
@@ -71,6 +73,15 @@ ValueMap kafkaSourceMap(const kafka::Record &record)
             {u"headers"_s, MultiMap::fromPairs(MultiMap::Kind::Parameters, headers)}};
 }
 
+// A topic that is made anew has other records at the same offsets.
+QString kafkaInputId(const kafka::Record &record)
+{
+    QCryptographicHash hash(QCryptographicHash::Sha256);
+    hash.addData(record.position.text().toUtf8());
+    hash.addData(record.value);
+    return QString::fromLatin1(hash.result().toHex());
+}
+
 std::vector<SettingProblem> kafkaOrderProblems(const ChannelConfig &channel)
 {
     if (!channel.source.properties.flag("waitForDelivery", true))
@@ -109,6 +120,7 @@ public:
         ASSIGN_OR_RETURN(m_settings, loadKafkaSettings(context()));
         resetFailing();
         m_lastProblem.clear();
+        m_begun.clear();
         m_thread = std::jthread([this](const std::stop_token &stop) { run(stop); });
         return {};
     }
@@ -184,24 +196,39 @@ private:
         // though maybe after those of other partitions.
         const Partition partition(record.position.topic, record.position.partition);
         const auto held = m_uncommitted.find(partition);
-        if (held == m_uncommitted.end() || held->second != record) {
+        ASSIGN_OR_RETURN(const bool isRemembered, waitedAtLastStop(partition, record));
+        if (!isRemembered && (held == m_uncommitted.end() || held->second != record))
             RETURN_IF_ERROR(store(record, stop));
-            m_uncommitted[partition] = record;
-        }
+        m_uncommitted[partition] = record;
 
         // A stop gives a working queue the time to finish, which saves a repeat.
         const std::stop_token halted = context().haltToken();
         const bool isDelivered = waitForDelivery(Clock::time_point::max(), stop)
             || waitForDelivery(Clock::now() + 2 * shortPause, halted);
-        if (!isDelivered || halted.stop_requested()) // A halt leaves the message unfinished.
+        if (halted.stop_requested()) // A halt leaves the message unfinished.
             return Error{ErrorCode::Stopped, {}};
+        if (!isDelivered) {
+            context().rememberInput(kafkaInputId(record));
+            return Error{ErrorCode::Stopped, {}};
+        }
 
         kafka::Position next = record.position;
         ++next.offset;
         RETURN_IF_ERROR(commit(consumer, {next}, stop));
         m_uncommitted.erase(partition);
+        m_begun.insert(partition);
+        if (isRemembered)
+            context().forgetInput(kafkaInputId(record));
         setWorking(ConnectionState::Idle, {});
         return {};
+    }
+
+    // Only the first record of a partition can be the one that a queue has kept over a restart.
+    Result<bool> waitedAtLastStop(const Partition &partition, const kafka::Record &record)
+    {
+        if (!m_waitsForDelivery || m_begun.contains(partition))
+            return false;
+        return context().remembersInput(kafkaInputId(record));
     }
 
     Result<void> store(const kafka::Record &record, const std::stop_token &stop)
@@ -358,6 +385,7 @@ private:
     kafka::Subscription m_subscription;
     kafka::ClientSettings m_settings;
     std::map<Partition, kafka::Record> m_uncommitted; // The channel has these already.
+    std::set<Partition> m_begun; // Those with a commit since the start.
     bool m_hasFailedSinceCommit = false;
     QString m_lastProblem;
     std::jthread m_thread;
