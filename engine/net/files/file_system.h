@@ -3,6 +3,7 @@
 
 #include "engine/base/byte_source.h"
 #include "engine/base/ids.h"
+#include "engine/base/target_file.h"
 #include "engine/model/values/value.h"
 
 #include <memory>
@@ -31,9 +32,6 @@ struct FileEntry
     ValueMap variables = {}; ///< What the protocol adds to the source map.
     bool hasState = true; ///< False if a listing has the name, but the file cannot be examined.
 };
-
-/// What moving a file does to another one that has its new name.
-enum class ExistingFile { Replace, Keep };
 
 /// The files of this computer or of a server. Paths are separated by slashes. Calls block. Use an
 /// object from one thread at a time.
