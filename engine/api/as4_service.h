@@ -62,4 +62,22 @@ public:
     virtual QFuture<Result<void>> retryNow() = 0;
 };
 
+/// The methods of As4Service that work over a socket; see EngineServices.
+#define MILLRACE_AS4_SERVICE_METHODS(X)                                                            \
+    X(configuration, 0, Nothing)                                                                   \
+    X(save, 3, Nothing)                                                                            \
+    X(saveSettings, 2, Nothing)                                                                    \
+    X(removePolicy, 2, Nothing)                                                                    \
+    X(removeProfile, 2, Nothing)                                                                   \
+    X(transfers, 1, Nothing)                                                                       \
+    X(transfer, 1, Nothing)                                                                        \
+    X(envelope, 2, Nothing)                                                                        \
+    X(exportSourceMessage, 2, Nothing)                                                             \
+    X(sendTest, 1, Nothing)                                                                        \
+    X(resubmit, 2, Nothing)                                                                        \
+    X(resubmitFailed, 1, Nothing)                                                                  \
+    X(cancel, 1, Nothing)                                                                          \
+    X(remove, 1, Nothing)                                                                          \
+    X(retryNow, 0, Nothing)
+
 } // namespace millrace

@@ -77,4 +77,27 @@ public:
     virtual QFuture<Result<std::vector<broker::MessageTrace>>> traces() = 0;
 };
 
+/// The methods of BrokerService that work over a socket; see EngineServices.
+#define MILLRACE_BROKER_SERVICE_METHODS(X)                                                         \
+    X(status, 0, Nothing)                                                                          \
+    X(goOnline, 1, Nothing)                                                                        \
+    X(goOffline, 0, Nothing)                                                                       \
+    X(settings, 0, Nothing)                                                                        \
+    X(setSettings, 2, Nothing)                                                                     \
+    X(setUser, 2, Nothing)                                                                         \
+    X(saveDestination, 3, Nothing)                                                                 \
+    X(pause, 2, Nothing)                                                                           \
+    X(purge, 2, Nothing)                                                                           \
+    X(removeDestination, 3, Nothing)                                                               \
+    X(purgeSubscription, 2, Nothing)                                                               \
+    X(removeSubscription, 2, Nothing)                                                              \
+    X(closeConnection, 1, Nothing)                                                                 \
+    X(rollBack, 1, Nothing)                                                                        \
+    X(browse, 1, Nothing)                                                                          \
+    X(message, 2, Nothing)                                                                         \
+    X(send, 2, Nothing)                                                                            \
+    X(removeMessages, 3, Nothing)                                                                  \
+    X(resend, 1, Nothing)                                                                          \
+    X(traces, 0, Nothing)
+
 } // namespace millrace

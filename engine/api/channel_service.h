@@ -118,4 +118,20 @@ Q_SIGNALS:
     void channelListChanged();
 };
 
+/// The methods of ChannelService that work over a socket; see EngineServices.
+#define MILLRACE_CHANNEL_SERVICE_METHODS(X)                                                        \
+    X(setChannelEnabled, 2, Everything)                                                            \
+    X(removeChannel, 1, Everything)                                                                \
+    X(checkChannel, 1, Nothing)                                                                    \
+    X(checkWorkspace, 0, Nothing)                                                                  \
+    X(workspaceNames, 0, Nothing)                                                                  \
+    X(checkDestinations, 1, Nothing)                                                               \
+    X(runConnectorAction, 2, Nothing)                                                              \
+    X(createFolder, 1, Nothing)                                                                    \
+    X(createFile, 2, Nothing)                                                                      \
+    X(importXml, 1, Everything)                                                                    \
+    X(importUntrusted, 3, Everything)                                                              \
+    X(exportChannel, 1, Nothing)                                                                   \
+    X(exportChannelGroup, 1, Nothing)
+
 } // namespace millrace

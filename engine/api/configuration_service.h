@@ -113,4 +113,28 @@ Q_SIGNALS:
     void workspaceChanged();
 };
 
+/// The methods of ConfigurationService that work over a socket; see EngineServices.
+#define MILLRACE_CONFIGURATION_SERVICE_METHODS(X)                                                  \
+    X(saveChannelGroups, 2, Everything)                                                            \
+    X(saveChannelTags, 2, Everything)                                                              \
+    X(saveCodeTemplateLibraries, 2, Everything)                                                    \
+    X(exportCodeTemplateLibrary, 1, Nothing)                                                       \
+    X(saveConfigurationMap, 2, Everything)                                                         \
+    X(lookupTables, 0, Nothing)                                                                    \
+    X(saveLookupTables, 2, Everything)                                                             \
+    X(saveResources, 2, Everything)                                                                \
+    X(resourceLibraries, 1, Nothing)                                                               \
+    X(importCertificate, 1, Everything)                                                            \
+    X(createCertificate, 2, Everything)                                                            \
+    X(removeCertificate, 1, Everything)                                                            \
+    X(saveAlert, 2, Everything)                                                                    \
+    X(setAlertEnabled, 2, Everything)                                                              \
+    X(removeAlert, 2, Everything)                                                                  \
+    X(exportAlert, 1, Nothing)                                                                     \
+    X(saveGlobalScripts, 2, Everything)                                                            \
+    X(saveWorkspaceSettings, 2, Everything)                                                        \
+    X(sendTestEmail, 1, Nothing)                                                                   \
+    X(exportWorkspace, 0, Nothing)                                                                 \
+    X(checkPortability, 1, Nothing)
+
 } // namespace millrace

@@ -94,4 +94,23 @@ public:
     virtual QFuture<Result<std::vector<ChannelFailure>>> release() = 0;
 };
 
+/// The methods of DeploymentService that work over a socket; see EngineServices.
+#define MILLRACE_DEPLOYMENT_SERVICE_METHODS(X)                                                     \
+    X(review, 1, Everything)                                                                       \
+    X(reviewSaved, 1, Nothing)                                                                     \
+    X(relatedChannels, 2, Nothing)                                                                 \
+    X(apply, 3, Status)                                                                            \
+    X(applyToSet, 3, Status)                                                                       \
+    X(startConnector, 2, Status)                                                                   \
+    X(stopConnector, 2, Status)                                                                    \
+    X(retryQueue, 2, Status)                                                                       \
+    X(continueQueue, 2, Status)                                                                    \
+    X(deployAtStartup, 1, Status)                                                                  \
+    X(deployAll, 0, Status)                                                                        \
+    X(redeployAll, 1, Status)                                                                      \
+    X(undeployAll, 0, Status)                                                                      \
+    X(interruptAll, 0, Nothing)                                                                    \
+    X(isHeld, 0, Nothing)                                                                          \
+    X(release, 0, Status)
+
 } // namespace millrace

@@ -64,4 +64,17 @@ public:
     virtual QFuture<Result<void>> saveConsent(const std::vector<UnisolatedCode> &code) = 0;
 };
 
+/// The methods of EndpointService that work over a socket; see EngineServices.
+#define MILLRACE_ENDPOINT_SERVICE_METHODS(X)                                                       \
+    X(endpoints, 0, Nothing)                                                                       \
+    X(formerOutput, 0, Nothing)                                                                    \
+    X(saveRule, 2, Everything)                                                                     \
+    X(saveSampleReply, 1, Nothing)                                                                 \
+    X(saveVariable, 2, Nothing)                                                                    \
+    X(testRule, 1, Nothing)                                                                        \
+    X(createFolder, 1, Nothing)                                                                    \
+    X(pollOnce, 1, Nothing)                                                                        \
+    X(unisolatedCode, 0, Nothing)                                                                  \
+    X(saveConsent, 1, Nothing)
+
 } // namespace millrace

@@ -36,6 +36,10 @@ class ServerService;
 /// - Changes to the same item are applied in the order of the calls.
 /// - Signals are emitted on the service's thread, batched to about four per second.
 /// - Any Result can fail with Io, in addition to the errors that its method documents.
+///
+/// Each header ends with a list of its methods other than getters, from which services/rpc makes
+/// both ends of the socket. An entry has the name, the number of parameters, and what a call can
+/// change of the state that clients cache: Nothing, Status or Everything.
 struct EngineServices
 {
     ChannelService &channels;

@@ -52,4 +52,15 @@ Q_SIGNALS:
     void statusChanged();
 };
 
+/// The methods of FolderService that work over a socket; see EngineServices.
+#define MILLRACE_FOLDER_SERVICE_METHODS(X)                                                         \
+    X(link, 1, Everything)                                                                         \
+    X(unlink, 0, Everything)                                                                       \
+    X(synchronize, 0, Everything)                                                                  \
+    X(differences, 1, Everything)                                                                  \
+    X(setTrust, 1, Everything)                                                                     \
+    X(resolve, 4, Everything)                                                                      \
+    X(setAside, 1, Everything)                                                                     \
+    X(load, 1, Everything)
+
 } // namespace millrace

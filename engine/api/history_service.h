@@ -32,4 +32,12 @@ public:
     virtual QFuture<Result<void>> clear(const HistorySubject &subject) = 0;
 };
 
+/// The methods of HistoryService that work over a socket; see EngineServices.
+#define MILLRACE_HISTORY_SERVICE_METHODS(X)                                                        \
+    X(subjects, 0, Nothing)                                                                        \
+    X(revisions, 1, Nothing)                                                                       \
+    X(document, 2, Nothing)                                                                        \
+    X(revert, 2, Everything)                                                                       \
+    X(clear, 1, Nothing)
+
 } // namespace millrace

@@ -149,4 +149,36 @@ Q_SIGNALS:
     void messagesChanged(const QStringList &channelIds);
 };
 
+/// The methods of MessageService that work over a socket; see EngineServices.
+#define MILLRACE_MESSAGE_SERVICE_METHODS(X)                                                        \
+    X(send, 2, Status)                                                                             \
+    X(findMessages, 1, Nothing)                                                                    \
+    X(loadMessage, 2, Nothing)                                                                     \
+    X(attachment, 3, Nothing)                                                                      \
+    X(messageIds, 3, Nothing)                                                                      \
+    X(errorGroups, 1, Nothing)                                                                     \
+    X(fieldStatistics, 1, Nothing)                                                                 \
+    X(people, 1, Nothing)                                                                          \
+    X(planReprocess, 1, Nothing)                                                                   \
+    X(takeOutOfQueue, 1, Status)                                                                   \
+    X(resolve, 1, Status)                                                                          \
+    X(reprocess, 1, Status)                                                                        \
+    X(resumeReprocessing, 2, Status)                                                               \
+    X(cancelReprocessing, 1, Nothing)                                                              \
+    X(reprocessJobs, 2, Nothing)                                                                   \
+    X(unmatchedValues, 1, Nothing)                                                                 \
+    X(searchGaps, 1, Nothing)                                                                      \
+    X(reprocessChannels, 1, Status)                                                                \
+    X(deleteMessages, 1, Status)                                                                   \
+    X(deleteAllMessages, 1, Status)                                                                \
+    X(exportMessages, 1, Nothing)                                                                  \
+    X(importMessages, 3, Status)                                                                   \
+    X(outdatedQueues, 1, Nothing)                                                                  \
+    X(readdressQueue, 2, Status)                                                                   \
+    X(clearStatistics, 1, Status)                                                                  \
+    X(prunerSettings, 0, Nothing)                                                                  \
+    X(setPrunerSettings, 2, Nothing)                                                               \
+    X(prune, 0, Status)                                                                            \
+    X(haltPruner, 0, Nothing)
+
 } // namespace millrace

@@ -83,4 +83,27 @@ public:
     virtual void setLogLevel(LogLevel level) = 0;
 };
 
+/// The methods of MonitorService that work over a socket; see EngineServices.
+#define MILLRACE_MONITOR_SERVICE_METHODS(X)                                                        \
+    X(undelivered, 0, Nothing)                                                                     \
+    X(attention, 0, Nothing)                                                                       \
+    X(volume, 1, Nothing)                                                                          \
+    X(storageProblem, 0, Nothing)                                                                  \
+    X(hasStandby, 0, Nothing)                                                                      \
+    X(inFlight, 0, Nothing)                                                                        \
+    X(queues, 0, Nothing)                                                                          \
+    X(queuesWithoutErrors, 0, Nothing)                                                             \
+    X(timings, 0, Nothing)                                                                         \
+    X(sharedMaps, 0, Nothing)                                                                      \
+    X(threadNames, 0, Nothing)                                                                     \
+    X(threadActivities, 0, Nothing)                                                                \
+    X(alertCounts, 0, Nothing)                                                                     \
+    X(trace, 2, Nothing)                                                                           \
+    X(serverEvents, 1, Nothing)                                                                    \
+    X(exportEvents, 3, Nothing)                                                                    \
+    X(recordEvent, 2, Nothing)                                                                     \
+    X(connectionEvents, 1, Nothing)                                                                \
+    X(logEntries, 1, Nothing)                                                                      \
+    X(setLogLevel, 1, Nothing)
+
 } // namespace millrace

@@ -43,4 +43,11 @@ public:
     virtual void endDebugging(DebugSessionId session) = 0;
 };
 
+/// The methods of PreviewService that work over a socket; see EngineServices.
+#define MILLRACE_PREVIEW_SERVICE_METHODS(X)                                                        \
+    X(preview, 1, Nothing)                                                                         \
+    X(resumeDebugging, 3, Nothing)                                                                 \
+    X(debugEvaluate, 3, Nothing)                                                                   \
+    X(debugChildren, 2, Nothing)
+
 } // namespace millrace

@@ -66,4 +66,23 @@ public:
     virtual QFuture<Result<void>> deleteAudited(qint64 entryId) = 0;
 };
 
+/// The methods of PublisherService that work over a socket; see EngineServices.
+#define MILLRACE_PUBLISHER_SERVICE_METHODS(X)                                                      \
+    X(publish, 1, Nothing)                                                                         \
+    X(validate, 2, Nothing)                                                                        \
+    X(documentTypes, 0, Nothing)                                                                   \
+    X(saveDocumentType, 2, Nothing)                                                                \
+    X(removeDocumentType, 2, Nothing)                                                              \
+    X(connections, 0, Nothing)                                                                     \
+    X(saveConnection, 2, Nothing)                                                                  \
+    X(removeConnection, 2, Nothing)                                                                \
+    X(status, 0, Nothing)                                                                          \
+    X(storedDocuments, 3, Nothing)                                                                 \
+    X(storedContent, 2, Nothing)                                                                   \
+    X(auditLog, 1, Nothing)                                                                        \
+    X(auditContent, 1, Nothing)                                                                    \
+    X(resubmit, 1, Nothing)                                                                        \
+    X(resubmitAll, 1, Nothing)                                                                     \
+    X(deleteAudited, 1, Nothing)
+
 } // namespace millrace

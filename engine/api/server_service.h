@@ -79,4 +79,26 @@ public:
         const QString &name, const ChannelId &id, const std::vector<MessageId> &messages) = 0;
 };
 
+/// The methods of ServerService that work over a socket; see EngineServices.
+#define MILLRACE_SERVER_SERVICE_METHODS(X)                                                         \
+    X(servers, 0, Nothing)                                                                         \
+    X(addServer, 1, Nothing)                                                                       \
+    X(changeServer, 1, Nothing)                                                                    \
+    X(removeServer, 1, Nothing)                                                                    \
+    X(readCertificate, 1, Nothing)                                                                 \
+    X(overview, 1, Nothing)                                                                        \
+    X(pull, 1, Everything)                                                                         \
+    X(pulledFailures, 2, Nothing)                                                                  \
+    X(failures, 2, Nothing)                                                                        \
+    X(prove, 1, Nothing)                                                                           \
+    X(reviewPush, 2, Nothing)                                                                      \
+    X(push, 3, Nothing)                                                                            \
+    X(reviewDeployment, 2, Nothing)                                                                \
+    X(deploy, 3, Nothing)                                                                          \
+    X(reviewFinish, 2, Nothing)                                                                    \
+    X(finishPush, 3, Nothing)                                                                      \
+    X(reviewRollback, 2, Nothing)                                                                  \
+    X(rollBack, 3, Nothing)                                                                        \
+    X(reprocess, 3, Nothing)
+
 } // namespace millrace

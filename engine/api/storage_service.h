@@ -39,4 +39,14 @@ public:
     virtual QFuture<Result<void>> exportKey(const QString &path) = 0;
 };
 
+/// The methods of StorageService that work over a socket; see EngineServices.
+#define MILLRACE_STORAGE_SERVICE_METHODS(X)                                                        \
+    X(backUp, 2, Nothing)                                                                          \
+    X(backupKey, 0, Nothing)                                                                       \
+    X(setBackupKey, 1, Nothing)                                                                    \
+    X(restore, 2, Nothing)                                                                         \
+    X(check, 0, Nothing)                                                                           \
+    X(keyFile, 0, Nothing)                                                                         \
+    X(exportKey, 1, Nothing)
+
 } // namespace millrace

@@ -37,4 +37,10 @@ public:
     virtual QFuture<Result<TestListenerNews>> listenerNews(qint64 revision) = 0;
 };
 
+/// The methods of TestPeerService that work over a socket; see EngineServices.
+#define MILLRACE_TEST_PEER_SERVICE_METHODS(X)                                                      \
+    X(send, 1, Nothing)                                                                            \
+    X(setReply, 1, Nothing)                                                                        \
+    X(listenerNews, 1, Nothing)
+
 } // namespace millrace

@@ -79,4 +79,23 @@ public:
         const HistoryCheckRequest &request) = 0;
 };
 
+/// The methods of TestService that work over a socket; see EngineServices.
+#define MILLRACE_TEST_SERVICE_METHODS(X)                                                           \
+    X(tests, 1, Nothing)                                                                           \
+    X(saveTest, 3, Nothing)                                                                        \
+    X(recordedCalls, 1, Nothing)                                                                   \
+    X(saveRecordedCalls, 2, Nothing)                                                               \
+    X(removeTest, 3, Nothing)                                                                      \
+    X(samples, 1, Nothing)                                                                         \
+    X(keepSample, 2, Nothing)                                                                      \
+    X(removeSample, 2, Nothing)                                                                    \
+    X(chooseStoredSamples, 1, Nothing)                                                             \
+    X(deployedSetup, 1, Nothing)                                                                   \
+    X(draftTest, 2, Nothing)                                                                       \
+    X(deidentify, 1, Nothing)                                                                      \
+    X(recordTest, 2, Nothing)                                                                      \
+    X(runSamples, 1, Nothing)                                                                      \
+    X(latestMessages, 2, Nothing)                                                                  \
+    X(checkHistory, 1, Nothing)
+
 } // namespace millrace

@@ -90,10 +90,13 @@ struct Request
     QJsonValue fallback = QJsonValue::Undefined; // Replaces an error. Null cancels the future.
 };
 
-// The base of the services below. They pass their own name, so that it cannot be mistyped.
-class Proxy
+// The base of the services below. Their methods pass their own name, so that it cannot be mistyped.
+template<typename Interface>
+class Proxy : public Interface
 {
 protected:
+    using Service = Interface;
+
     Proxy(const Backend &backend, const char *service) : m_backend(backend), m_service(service) {}
 
     const StateCache &cache() const { return m_backend.cache; }
@@ -105,6 +108,16 @@ protected:
         const QJsonArray json = encodeAll(conversion, params...);
         return {m_backend, m_service + u'.' + QLatin1String(method),
                 conversion.problem.isEmpty() ? Result<QJsonArray>(json) : conversion.error()};
+    }
+
+    // Sends a request for a future, and a notification for void.
+    template<typename Return, typename... Params>
+    Return forward(const char *method, const Params &...params) const
+    {
+        if constexpr (std::is_void_v<Return>)
+            notify(method, params...);
+        else
+            return call(method, params...);
     }
 
     template<typename... Params>
@@ -119,10 +132,41 @@ private:
     const QLatin1String m_service;
 };
 
-class RemoteChannelService final : public ChannelService, private Proxy
+template<typename Method>
+struct Signature;
+template<typename Service, typename Result, typename... Params>
+struct Signature<Result (Service::*)(Params...)>
+{
+    using Return = Result;
+    template<size_t index>
+    using Param = std::tuple_element_t<index, std::tuple<Params...>>;
+};
+
+// Overrides a method with the signature that the interface gives it.
+#define MILLRACE_REMOTE_METHOD(name, count, changes)                                               \
+    MILLRACE_RETURN(name) name(MILLRACE_PARAMS_##count(name)) override                             \
+    {                                                                                              \
+        return forward<MILLRACE_RETURN(name)>(#name MILLRACE_ARGS_##count);                        \
+    }
+#define MILLRACE_RETURN(name) Signature<decltype(&Service::name)>::Return
+#define MILLRACE_PARAM(name, index) Signature<decltype(&Service::name)>::Param<index> p##index
+#define MILLRACE_PARAMS_0(name)
+#define MILLRACE_PARAMS_1(name) MILLRACE_PARAM(name, 0)
+#define MILLRACE_PARAMS_2(name) MILLRACE_PARAMS_1(name), MILLRACE_PARAM(name, 1)
+#define MILLRACE_PARAMS_3(name) MILLRACE_PARAMS_2(name), MILLRACE_PARAM(name, 2)
+#define MILLRACE_PARAMS_4(name) MILLRACE_PARAMS_3(name), MILLRACE_PARAM(name, 3)
+#define MILLRACE_ARGS_0
+#define MILLRACE_ARGS_1 , p0
+#define MILLRACE_ARGS_2 , p0, p1
+#define MILLRACE_ARGS_3 , p0, p1, p2
+#define MILLRACE_ARGS_4 , p0, p1, p2, p3
+
+class RemoteChannelService final : public Proxy<ChannelService>
 {
 public:
     explicit RemoteChannelService(const Backend &backend) : Proxy(backend, "channels") {}
+
+    MILLRACE_CHANNEL_SERVICE_METHODS(MILLRACE_REMOTE_METHOD)
 
     std::vector<ChannelSnapshot> snapshots() const override { return cache().snapshots(); }
     Result<ChannelConfig> channelConfig(const ChannelId &id) const override
@@ -138,31 +182,11 @@ public:
     {
         return call(__func__, channel, original);
     }
-    QFuture<Result<void>> setChannelEnabled(const ChannelId &id, bool enabled) override
-    {
-        return call(__func__, id, enabled);
-    }
-    QFuture<Result<void>> removeChannel(const ChannelId &id) override { return call(__func__, id); }
-    QFuture<std::vector<ChannelProblem>> checkChannel(const ChannelConfig &channel) override
-    {
-        return call(__func__, channel);
-    }
-    QFuture<std::vector<ChannelProblem>> checkWorkspace() override { return call(__func__); }
     QFuture<JavaChoice> chooseJava(const ChannelConfig &channel) override
     {
         Request request = call(__func__, channel);
         request.fallback = QJsonValue::Null;
         return request;
-    }
-    QFuture<WorkspaceNames> workspaceNames() override { return call(__func__); }
-    QFuture<std::vector<ChannelProblem>> checkDestinations(const ChannelConfig &channel) override
-    {
-        return call(__func__, channel);
-    }
-    QFuture<Result<ActionOutcome>> runConnectorAction(const ChannelConfig &channel,
-                                                      const ActionCall &action) override
-    {
-        return call(__func__, channel, action);
     }
     QFuture<int> findFreePort(int first) override
     {
@@ -170,954 +194,176 @@ public:
         request.fallback = first;
         return request;
     }
-    QFuture<Result<void>> createFolder(const QString &path) override
-    {
-        return call(__func__, path);
-    }
-    QFuture<Result<void>> createFile(const QString &path, const QByteArray &content) override
-    {
-        return call(__func__, path, content);
-    }
-    QFuture<Result<ImportOutcome>> importXml(const QByteArray &xml) override
-    {
-        return call(__func__, xml);
-    }
-    QFuture<Result<ImportOutcome>> importUntrusted(const QByteArray &xml,
-                                                   const ImportParts &accepted,
-                                                   const Original<qint64> &reviewed) override
-    {
-        return call(__func__, xml, accepted, reviewed);
-    }
-    QFuture<Result<QByteArray>> exportChannel(const ChannelId &id) override
-    {
-        return call(__func__, id);
-    }
-    QFuture<Result<QByteArray>> exportChannelGroup(const QString &id) override
-    {
-        return call(__func__, id);
-    }
 };
 
-class RemoteDeploymentService final : public DeploymentService, private Proxy
+class RemoteDeploymentService final : public Proxy<DeploymentService>
 {
 public:
     explicit RemoteDeploymentService(const Backend &backend) : Proxy(backend, "deployment") {}
 
-    QFuture<Result<DeploymentReview>> review(const std::vector<ChannelId> &ids) override
-    {
-        return call(__func__, ids);
-    }
-    QFuture<Result<DeploymentReview>> reviewSaved(const std::vector<ChannelId> &ids) override
-    {
-        return call(__func__, ids);
-    }
-    QFuture<Result<std::vector<ChannelSnapshot>>> relatedChannels(
-        ChannelAction action, const std::vector<ChannelId> &ids) override
-    {
-        return call(__func__, action, ids);
-    }
-    QFuture<Result<void>> apply(ChannelAction action, const ChannelId &id,
-                                const QStringList &acceptedQueues) override
-    {
-        return call(__func__, action, id, acceptedQueues);
-    }
-    QFuture<std::vector<ChannelFailure>> applyToSet(ChannelAction action,
-                                                    const std::vector<ChannelId> &ids,
-                                                    const QStringList &acceptedQueues) override
-    {
-        return call(__func__, action, ids, acceptedQueues);
-    }
-    QFuture<Result<void>> startConnector(const ChannelId &id, MetaDataId connector) override
-    {
-        return call(__func__, id, connector);
-    }
-    QFuture<Result<void>> stopConnector(const ChannelId &id, MetaDataId connector) override
-    {
-        return call(__func__, id, connector);
-    }
-    QFuture<Result<void>> retryQueue(const ChannelId &id, MetaDataId destination) override
-    {
-        return call(__func__, id, destination);
-    }
-    QFuture<Result<void>> continueQueue(const ChannelId &id, MetaDataId destination) override
-    {
-        return call(__func__, id, destination);
-    }
-    QFuture<std::vector<ChannelFailure>> deployAtStartup(
-        const std::vector<std::vector<ChannelId>> &groups) override
-    {
-        return call(__func__, groups);
-    }
-    QFuture<std::vector<ChannelFailure>> deployAll() override { return call(__func__); }
-    QFuture<std::vector<ChannelFailure>> redeployAll(const QStringList &acceptedQueues) override
-    {
-        return call(__func__, acceptedQueues);
-    }
-    QFuture<Result<void>> undeployAll() override { return call(__func__); }
-    void interruptAll() override { notify(__func__); }
-    QFuture<Result<bool>> isHeld() override { return call(__func__); }
-    QFuture<Result<std::vector<ChannelFailure>>> release() override { return call(__func__); }
+    MILLRACE_DEPLOYMENT_SERVICE_METHODS(MILLRACE_REMOTE_METHOD)
 };
 
-class RemoteMessageService final : public MessageService, private Proxy
+class RemoteMessageService final : public Proxy<MessageService>
 {
 public:
     explicit RemoteMessageService(const Backend &backend) : Proxy(backend, "messages") {}
 
-    QFuture<Result<SendOutcome>> send(const ChannelId &id, RawMessage message) override
-    {
-        return call(__func__, id, message);
-    }
-    QFuture<Result<MessagePage>> findMessages(const MessageQuery &query) override
-    {
-        return call(__func__, query);
-    }
-    QFuture<Result<Message>> loadMessage(const ChannelId &id, MessageId messageId) override
-    {
-        return call(__func__, id, messageId);
-    }
-    QFuture<Result<Attachment>> attachment(const ChannelId &id, MessageId messageId,
-                                           const QString &attachmentId) override
-    {
-        return call(__func__, id, messageId, attachmentId);
-    }
-    QFuture<Result<std::vector<MessageId>>> messageIds(const ChannelId &id, MessageId since,
-                                                       int limit) override
-    {
-        return call(__func__, id, since, limit);
-    }
-    QFuture<Result<std::vector<ErrorGroup>>> errorGroups(
-        const std::vector<MessageQuery> &queries) override
-    {
-        return call(__func__, queries);
-    }
-    QFuture<Result<FieldStatistics>> fieldStatistics(const FieldStatisticsRequest &request) override
-    {
-        return call(__func__, request);
-    }
-    QFuture<Result<PeopleFound>> people(const std::vector<MessageSelection> &messages) override
-    {
-        return call(__func__, messages);
-    }
-    QFuture<Result<std::vector<ReprocessPlan>>> planReprocess(
-        const std::vector<ReprocessRequest> &requests) override
-    {
-        return call(__func__, requests);
-    }
-    QFuture<Result<std::vector<TakenOut>>> takeOutOfQueue(const TakeOutRequest &request) override
-    {
-        return call(__func__, request);
-    }
-    QFuture<Result<qint64>> resolve(const ResolveRequest &request) override
-    {
-        return call(__func__, request);
-    }
-    QFuture<Result<JobOutcome>> reprocess(const ReprocessRequest &request) override
-    {
-        return call(__func__, request);
-    }
-    QFuture<Result<JobOutcome>> resumeReprocessing(qint64 jobId,
-                                                   std::optional<ReprocessWay> way) override
-    {
-        return call(__func__, jobId, way);
-    }
-    QFuture<Result<void>> cancelReprocessing(qint64 jobId) override
-    {
-        return call(__func__, jobId);
-    }
-    QFuture<Result<std::vector<ReprocessJob>>> reprocessJobs(const std::vector<ChannelId> &channels,
-                                                             int maxFinished) override
-    {
-        return call(__func__, channels, maxFinished);
-    }
-    QFuture<Result<QStringList>> unmatchedValues(
-        const std::vector<MessageSelection> &searches) override
-    {
-        return call(__func__, searches);
-    }
-    QFuture<Result<std::vector<SearchGap>>> searchGaps(
-        const std::vector<MessageQuery> &queries) override
-    {
-        return call(__func__, queries);
-    }
-    QFuture<Result<JobOutcome>> reprocessChannels(
-        const std::vector<ReprocessRequest> &requests) override
-    {
-        return call(__func__, requests);
-    }
-    QFuture<Result<qint64>> deleteMessages(const DeleteRequest &request) override
-    {
-        return call(__func__, request);
-    }
-    QFuture<Result<void>> deleteAllMessages(const DeleteAllRequest &request) override
-    {
-        return call(__func__, request);
-    }
-    QFuture<Result<ExportOutcome>> exportMessages(const ExportRequest &request) override
-    {
-        return call(__func__, request);
-    }
-    QFuture<Result<JobOutcome>> importMessages(const ChannelId &id, const QStringList &files,
-                                               const QString &password) override
-    {
-        return call(__func__, id, files, password);
-    }
-    QFuture<Result<std::vector<OutdatedQueue>>> outdatedQueues(
-        const std::vector<ChannelId> &ids) override
-    {
-        return call(__func__, ids);
-    }
-    QFuture<Result<JobOutcome>> readdressQueue(const ChannelId &id, MetaDataId destination) override
-    {
-        return call(__func__, id, destination);
-    }
-    QFuture<Result<void>> clearStatistics(const ClearStatisticsRequest &request) override
-    {
-        return call(__func__, request);
-    }
-    QFuture<Result<PrunerSettings>> prunerSettings() override { return call(__func__); }
-    QFuture<Result<void>> setPrunerSettings(const PrunerSettings &settings,
-                                            const Original<PrunerSettings> &original) override
-    {
-        return call(__func__, settings, original);
-    }
-    QFuture<Result<std::vector<PruneReport>>> prune() override { return call(__func__); }
-    void haltPruner() override { notify(__func__); }
+    MILLRACE_MESSAGE_SERVICE_METHODS(MILLRACE_REMOTE_METHOD)
 };
 
-class RemoteConfigurationService final : public ConfigurationService, private Proxy
+class RemoteConfigurationService final : public Proxy<ConfigurationService>
 {
 public:
     explicit RemoteConfigurationService(const Backend &backend) : Proxy(backend, "configuration") {}
+
+    MILLRACE_CONFIGURATION_SERVICE_METHODS(MILLRACE_REMOTE_METHOD)
 
     std::vector<ChannelGroup> channelGroups() const override
     {
         return cache().shared(&SharedState::channelGroups);
     }
-    QFuture<Result<void>> saveChannelGroups(
-        const std::vector<ChannelGroup> &groups,
-        const Original<std::vector<ChannelGroup>> &original) override
-    {
-        return call(__func__, groups, original);
-    }
     std::vector<ChannelTag> channelTags() const override
     {
         return cache().shared(&SharedState::channelTags);
-    }
-    QFuture<Result<void>> saveChannelTags(
-        const std::vector<ChannelTag> &tags,
-        const Original<std::vector<ChannelTag>> &original) override
-    {
-        return call(__func__, tags, original);
     }
     std::vector<CodeTemplateLibrary> codeTemplateLibraries() const override
     {
         return cache().shared(&SharedState::codeTemplateLibraries);
     }
-    QFuture<Result<void>> saveCodeTemplateLibraries(
-        const std::vector<CodeTemplateLibrary> &libraries,
-        const Original<std::vector<CodeTemplateLibrary>> &original) override
-    {
-        return call(__func__, libraries, original);
-    }
-    QFuture<Result<QByteArray>> exportCodeTemplateLibrary(const QString &id) override
-    {
-        return call(__func__, id);
-    }
     ConfigurationMap configurationMap() const override
     {
         return cache().shared(&SharedState::configurationMap);
-    }
-    QFuture<Result<void>> saveConfigurationMap(const ConfigurationMap &map,
-                                               const Original<ConfigurationMap> &original) override
-    {
-        return call(__func__, map, original);
-    }
-    QFuture<Result<LookupTables>> lookupTables() override { return call(__func__); }
-    QFuture<Result<void>> saveLookupTables(const LookupTables &tables,
-                                           const Original<LookupTables> &original) override
-    {
-        return call(__func__, tables, original);
     }
     std::vector<LibraryResource> resources() const override
     {
         return cache().shared(&SharedState::resources);
     }
-    QFuture<Result<void>> saveResources(
-        const std::vector<LibraryResource> &resources,
-        const Original<std::vector<LibraryResource>> &original) override
-    {
-        return call(__func__, resources, original);
-    }
-    QFuture<Result<ResourceLibraries>> resourceLibraries(const QString &id) override
-    {
-        return call(__func__, id);
-    }
     std::vector<CertificateInfo> certificates() const override
     {
         return cache().shared(&SharedState::certificates);
     }
-    QFuture<Result<void>> importCertificate(const CertificateImport &request) override
-    {
-        return call(__func__, request);
-    }
-    QFuture<Result<void>> createCertificate(const QString &alias, const QStringList &hosts) override
-    {
-        return call(__func__, alias, hosts);
-    }
-    QFuture<Result<void>> removeCertificate(const QString &alias) override
-    {
-        return call(__func__, alias);
-    }
     std::vector<Alert> alerts() const override { return cache().shared(&SharedState::alerts); }
-    QFuture<Result<void>> saveAlert(const Alert &alert, const Original<Alert> &original) override
-    {
-        return call(__func__, alert, original);
-    }
-    QFuture<Result<void>> setAlertEnabled(const QString &id, bool enabled) override
-    {
-        return call(__func__, id, enabled);
-    }
-    QFuture<Result<void>> removeAlert(const QString &id, const Original<Alert> &original) override
-    {
-        return call(__func__, id, original);
-    }
-    QFuture<Result<QByteArray>> exportAlert(const QString &id) override
-    {
-        return call(__func__, id);
-    }
     ChannelScripts globalScripts() const override
     {
         return cache().shared(&SharedState::globalScripts);
-    }
-    QFuture<Result<QStringList>> saveGlobalScripts(
-        const ChannelScripts &scripts, const Original<ChannelScripts> &original) override
-    {
-        return call(__func__, scripts, original);
     }
     WorkspaceSettings workspaceSettings() const override
     {
         return cache().shared(&SharedState::workspaceSettings);
     }
-    QFuture<Result<void>> saveWorkspaceSettings(
-        const WorkspaceSettings &settings, const Original<WorkspaceSettings> &original) override
-    {
-        return call(__func__, settings, original);
-    }
-    QFuture<Result<void>> sendTestEmail(const WorkspaceSettings &settings) override
-    {
-        return call(__func__, settings);
-    }
-    QFuture<Result<QByteArray>> exportWorkspace() override { return call(__func__); }
-    QFuture<QStringList> checkPortability(const QByteArrayList &exportedFiles) override
-    {
-        return call(__func__, exportedFiles);
-    }
 };
 
-class RemoteHistoryService final : public HistoryService, private Proxy
+class RemoteHistoryService final : public Proxy<HistoryService>
 {
 public:
     explicit RemoteHistoryService(const Backend &backend) : Proxy(backend, "history") {}
 
-    QFuture<Result<std::vector<HistoryEntry>>> subjects() override { return call(__func__); }
-    QFuture<Result<std::vector<Revision>>> revisions(const HistorySubject &subject) override
-    {
-        return call(__func__, subject);
-    }
-    QFuture<Result<PropertyTree>> document(const HistorySubject &subject, qint64 number) override
-    {
-        return call(__func__, subject, number);
-    }
-    QFuture<Result<void>> revert(const HistorySubject &subject, qint64 number) override
-    {
-        return call(__func__, subject, number);
-    }
-    QFuture<Result<void>> clear(const HistorySubject &subject) override
-    {
-        return call(__func__, subject);
-    }
+    MILLRACE_HISTORY_SERVICE_METHODS(MILLRACE_REMOTE_METHOD)
 };
 
-class RemoteFolderService final : public FolderService, private Proxy
+class RemoteFolderService final : public Proxy<FolderService>
 {
 public:
     explicit RemoteFolderService(const Backend &backend) : Proxy(backend, "folder") {}
 
+    MILLRACE_FOLDER_SERVICE_METHODS(MILLRACE_REMOTE_METHOD)
+
     FolderStatus status() const override { return cache().shared(&SharedState::folderStatus); }
-    QFuture<Result<void>> link(const QString &folder) override { return call(__func__, folder); }
-    QFuture<Result<void>> unlink() override { return call(__func__); }
-    QFuture<Result<void>> synchronize() override { return call(__func__); }
-    QFuture<Result<QStringList>> differences(const std::vector<ChannelId> &ids) override
-    {
-        return call(__func__, ids);
-    }
-    QFuture<Result<void>> setTrust(FolderTrust trust) override { return call(__func__, trust); }
-    QFuture<Result<void>> resolve(const QString &item, const QByteArray &version, FolderSide side,
-                                  UndeliveredMessages undelivered) override
-    {
-        return call(__func__, item, version, side, undelivered);
-    }
-    QFuture<Result<void>> setAside(const QString &item) override { return call(__func__, item); }
-    QFuture<Result<QStringList>> load(const QString &folder) override
-    {
-        return call(__func__, folder);
-    }
 };
 
-class RemoteMonitorService final : public MonitorService, private Proxy
+class RemoteMonitorService final : public Proxy<MonitorService>
 {
 public:
     explicit RemoteMonitorService(const Backend &backend) : Proxy(backend, "monitor") {}
 
-    QFuture<Result<UndeliveredWork>> undelivered() override { return call(__func__); }
-    QFuture<Result<Attention>> attention() override { return call(__func__); }
-    QFuture<Result<std::vector<VolumeSeries>>> volume(const VolumeRequest &request) override
-    {
-        return call(__func__, request);
-    }
-    QFuture<Result<QString>> storageProblem() override { return call(__func__); }
-    QFuture<Result<std::optional<bool>>> hasStandby() override { return call(__func__); }
-    QFuture<Result<InFlightState>> inFlight() override { return call(__func__); }
-    QFuture<Result<std::vector<QueueState>>> queues() override { return call(__func__); }
-    QFuture<Result<std::vector<QueueState>>> queuesWithoutErrors() override
-    {
-        return call(__func__);
-    }
-    QFuture<Result<std::vector<ChannelTiming>>> timings() override { return call(__func__); }
-    QFuture<Result<std::vector<SharedMapState>>> sharedMaps() override { return call(__func__); }
-    QFuture<Result<std::vector<QString>>> threadNames() override { return call(__func__); }
-    QFuture<Result<std::vector<ThreadActivity>>> threadActivities() override
-    {
-        return call(__func__);
-    }
-    QFuture<Result<std::map<QString, qint64>>> alertCounts() override { return call(__func__); }
-    QFuture<Result<MessageTrace>> trace(const ChannelId &id, MessageId messageId) override
-    {
-        return call(__func__, id, messageId);
-    }
-    QFuture<Result<std::vector<ServerEvent>>> serverEvents(const EventQuery &query) override
-    {
-        return call(__func__, query);
-    }
-    QFuture<Result<qint64>> exportEvents(const EventQuery &query, const QString &path,
-                                         ExistingFile existing) override
-    {
-        return call(__func__, query, path, existing);
-    }
-    QFuture<Result<void>> recordEvent(const QString &name,
-                                      const QMap<QString, QString> &attributes) override
-    {
-        return call(__func__, name, attributes);
-    }
-    QFuture<Result<std::vector<ConnectionEvent>>> connectionEvents(qint64 after) override
-    {
-        return call(__func__, after);
-    }
-    QFuture<Result<std::vector<LogEntry>>> logEntries(qint64 after) override
-    {
-        return call(__func__, after);
-    }
-    void setLogLevel(LogLevel level) override { notify(__func__, level); }
+    MILLRACE_MONITOR_SERVICE_METHODS(MILLRACE_REMOTE_METHOD)
 };
 
-class RemoteStorageService final : public StorageService, private Proxy
+class RemoteStorageService final : public Proxy<StorageService>
 {
 public:
     explicit RemoteStorageService(const Backend &backend) : Proxy(backend, "storage") {}
 
-    QFuture<Result<BackupReport>> backUp(const QString &folder, BackupKey key) override
-    {
-        return call(__func__, folder, key);
-    }
-    QFuture<Result<BackupKey>> backupKey() override { return call(__func__); }
-    QFuture<Result<void>> setBackupKey(BackupKey key) override { return call(__func__, key); }
-    QFuture<Result<BackupReport>> restore(const QString &backup, const QString &folder) override
-    {
-        return call(__func__, backup, folder);
-    }
-    QFuture<Result<CheckReport>> check() override { return call(__func__); }
-    QFuture<Result<QString>> keyFile() override { return call(__func__); }
-    QFuture<Result<void>> exportKey(const QString &path) override { return call(__func__, path); }
+    MILLRACE_STORAGE_SERVICE_METHODS(MILLRACE_REMOTE_METHOD)
 };
 
-class RemotePreviewService final : public PreviewService, private Proxy
+class RemotePreviewService final : public Proxy<PreviewService>
 {
 public:
     explicit RemotePreviewService(const Backend &backend) : Proxy(backend, "preview") {}
 
-    QFuture<Result<PreviewResult>> preview(const PreviewRequest &request) override
-    {
-        return call(__func__, request);
-    }
+    MILLRACE_PREVIEW_SERVICE_METHODS(MILLRACE_REMOTE_METHOD)
+
     QFuture<Result<DebugState>> startDebugging(const PreviewRequest &request,
                                                const std::vector<Breakpoint> &breakpoints,
                                                DebugStep step) override
     {
         return call(__func__, request, breakpoints, step);
     }
-    QFuture<Result<DebugState>> resumeDebugging(DebugSessionId session,
-                                                const std::vector<Breakpoint> &breakpoints,
-                                                DebugStep step) override
-    {
-        return call(__func__, session, breakpoints, step);
-    }
-    QFuture<Result<DebugValue>> debugEvaluate(DebugSessionId session, int frame,
-                                              const QString &expression) override
-    {
-        return call(__func__, session, frame, expression);
-    }
-    QFuture<Result<std::vector<DebugValue>>> debugChildren(DebugSessionId session,
-                                                           int reference) override
-    {
-        return call(__func__, session, reference);
-    }
     void endDebugging(DebugSessionId session) override { notify(__func__, session); }
 };
 
-class RemoteTestService final : public TestService, private Proxy
+class RemoteTestService final : public Proxy<TestService>
 {
 public:
     explicit RemoteTestService(const Backend &backend) : Proxy(backend, "tests") {}
 
-    QFuture<Result<std::vector<ChannelTest>>> tests(const ChannelId &id) override
-    {
-        return call(__func__, id);
-    }
-    QFuture<Result<QString>> saveTest(const ChannelId &id, const ChannelTest &test,
-                                      const Original<ChannelTest> &original) override
-    {
-        return call(__func__, id, test, original);
-    }
-    QFuture<Result<QByteArray>> recordedCalls(const ChannelId &id) override
-    {
-        return call(__func__, id);
-    }
-    QFuture<Result<void>> saveRecordedCalls(const ChannelId &id, const QByteArray &text) override
-    {
-        return call(__func__, id, text);
-    }
-    QFuture<Result<void>> removeTest(const ChannelId &id, const QString &folder,
-                                     const Original<ChannelTest> &original) override
-    {
-        return call(__func__, id, folder, original);
-    }
-    QFuture<Result<std::vector<KeptSample>>> samples(const ChannelId &id) override
-    {
-        return call(__func__, id);
-    }
-    QFuture<Result<void>> keepSample(const ChannelId &id, const KeptSample &sample) override
-    {
-        return call(__func__, id, sample);
-    }
-    QFuture<Result<void>> removeSample(const ChannelId &id, const QString &sampleId) override
-    {
-        return call(__func__, id, sampleId);
-    }
-    QFuture<Result<qint64>> chooseStoredSamples(const ChannelId &id) override
-    {
-        return call(__func__, id);
-    }
-    QFuture<Result<PreviewSetup>> deployedSetup(const ChannelId &id) override
-    {
-        return call(__func__, id);
-    }
-    QFuture<Result<TestDraft>> draftTest(const ChannelId &id, MessageId messageId) override
-    {
-        return call(__func__, id, messageId);
-    }
-    QFuture<Result<Deidentified>> deidentify(const TestDraft &draft) override
-    {
-        return call(__func__, draft);
-    }
-    QFuture<Result<TestRecording>> recordTest(const PreviewSetup &setup,
-                                              const ChannelTest &test) override
-    {
-        return call(__func__, setup, test);
-    }
-    QFuture<Result<std::vector<SampleOutcome>>> runSamples(const SampleRequest &request) override
-    {
-        return call(__func__, request);
-    }
-    QFuture<Result<std::vector<MessageId>>> latestMessages(const ChannelId &id, int count) override
-    {
-        return call(__func__, id, count);
-    }
-    QFuture<Result<HistoryCheckReport>> checkHistory(const HistoryCheckRequest &request) override
-    {
-        return call(__func__, request);
-    }
+    MILLRACE_TEST_SERVICE_METHODS(MILLRACE_REMOTE_METHOD)
 };
 
-class RemoteEndpointService final : public EndpointService, private Proxy
+class RemoteEndpointService final : public Proxy<EndpointService>
 {
 public:
     explicit RemoteEndpointService(const Backend &backend) : Proxy(backend, "endpoints") {}
 
-    QFuture<Result<EndpointList>> endpoints() override { return call(__func__); }
-    QFuture<Result<FormerOutput>> formerOutput() override { return call(__func__); }
-    QFuture<Result<void>> saveRule(const EndpointRule &rule, WaitingMessages waiting) override
-    {
-        return call(__func__, rule, waiting);
-    }
-    QFuture<Result<void>> saveSampleReply(const DestinationReply &reply) override
-    {
-        return call(__func__, reply);
-    }
-    QFuture<Result<void>> saveVariable(const QString &name,
-                                       const std::optional<QString> &value) override
-    {
-        return call(__func__, name, value);
-    }
-    QFuture<Result<void>> testRule(const EndpointRule &rule) override
-    {
-        return call(__func__, rule);
-    }
-    QFuture<Result<QString>> createFolder(const Endpoint &endpoint) override
-    {
-        return call(__func__, endpoint);
-    }
-    QFuture<Result<void>> pollOnce(const ChannelId &channel) override
-    {
-        return call(__func__, channel);
-    }
-    QFuture<Result<std::vector<UnisolatedCode>>> unisolatedCode() override
-    {
-        return call(__func__);
-    }
-    QFuture<Result<void>> saveConsent(const std::vector<UnisolatedCode> &code) override
-    {
-        return call(__func__, code);
-    }
+    MILLRACE_ENDPOINT_SERVICE_METHODS(MILLRACE_REMOTE_METHOD)
 };
 
-class RemoteServerService final : public ServerService, private Proxy
+class RemoteServerService final : public Proxy<ServerService>
 {
 public:
     explicit RemoteServerService(const Backend &backend) : Proxy(backend, "servers") {}
 
-    QFuture<Result<std::vector<ServerProfile>>> servers() override { return call(__func__); }
-    QFuture<Result<void>> addServer(const ServerProfile &profile) override
-    {
-        return call(__func__, profile);
-    }
-    QFuture<Result<void>> changeServer(const ServerProfile &profile) override
-    {
-        return call(__func__, profile);
-    }
-    QFuture<Result<void>> removeServer(const QString &name) override
-    {
-        return call(__func__, name);
-    }
-    QFuture<Result<ServerCertificate>> readCertificate(const QString &url) override
-    {
-        return call(__func__, url);
-    }
-    QFuture<Result<ServerOverview>> overview(const QString &name) override
-    {
-        return call(__func__, name);
-    }
-    QFuture<Result<PullOutcome>> pull(const PullRequest &request) override
-    {
-        return call(__func__, request);
-    }
-    QFuture<Result<std::vector<ServerFailure>>> pulledFailures(const QString &name,
-                                                               const ChannelId &id) override
-    {
-        return call(__func__, name, id);
-    }
-    QFuture<Result<std::vector<ServerFailure>>> failures(const QString &name,
-                                                         const ChannelId &id) override
-    {
-        return call(__func__, name, id);
-    }
-    QFuture<Result<Proof>> prove(const ProofRequest &request) override
-    {
-        return call(__func__, request);
-    }
-    QFuture<Result<PushReview>> reviewPush(const QString &name, const ChannelId &id) override
-    {
-        return call(__func__, name, id);
-    }
-    QFuture<Result<QString>> push(const QString &name, const ChannelId &id,
-                                  const QString &token) override
-    {
-        return call(__func__, name, id, token);
-    }
-    QFuture<Result<QStringList>> reviewDeployment(const QString &name, const ChannelId &id) override
-    {
-        return call(__func__, name, id);
-    }
-    QFuture<Result<QString>> deploy(const QString &name, const ChannelId &id,
-                                    const QStringList &acceptedWarnings) override
-    {
-        return call(__func__, name, id, acceptedWarnings);
-    }
-    QFuture<Result<QStringList>> reviewFinish(const QString &name, const ChannelId &id) override
-    {
-        return call(__func__, name, id);
-    }
-    QFuture<Result<QString>> finishPush(const QString &name, const ChannelId &id,
-                                        const QStringList &acceptedWarnings) override
-    {
-        return call(__func__, name, id, acceptedWarnings);
-    }
-    QFuture<Result<QStringList>> reviewRollback(const QString &name, const ChannelId &id) override
-    {
-        return call(__func__, name, id);
-    }
-    QFuture<Result<QString>> rollBack(const QString &name, const ChannelId &id,
-                                      const QStringList &acceptedWarnings) override
-    {
-        return call(__func__, name, id, acceptedWarnings);
-    }
-    QFuture<Result<std::vector<ServerReprocessing>>> reprocess(
-        const QString &name, const ChannelId &id, const std::vector<MessageId> &messages) override
-    {
-        return call(__func__, name, id, messages);
-    }
+    MILLRACE_SERVER_SERVICE_METHODS(MILLRACE_REMOTE_METHOD)
 };
 
-class RemoteTestPeerService final : public TestPeerService, private Proxy
+class RemoteTestPeerService final : public Proxy<TestPeerService>
 {
 public:
     explicit RemoteTestPeerService(const Backend &backend) : Proxy(backend, "testPeer") {}
 
-    QFuture<Result<TestExchange>> send(const TestRequest &request) override
-    {
-        return call(__func__, request);
-    }
+    MILLRACE_TEST_PEER_SERVICE_METHODS(MILLRACE_REMOTE_METHOD)
+
     QFuture<Result<void>> startListener(const TestListenerAddress &address) override
     {
         return call(__func__, address);
     }
     QFuture<Result<void>> stopListener() override { return call(__func__); }
-    void setReply(const TestReply &reply) override { notify(__func__, reply); }
-    QFuture<Result<TestListenerNews>> listenerNews(qint64 revision) override
-    {
-        return call(__func__, revision);
-    }
 };
 
-class RemoteBrokerService final : public BrokerService, private Proxy
+class RemoteBrokerService final : public Proxy<BrokerService>
 {
 public:
     explicit RemoteBrokerService(const Backend &backend) : Proxy(backend, "broker") {}
 
-    QFuture<Result<broker::Status>> status() override { return call(__func__); }
-    QFuture<Result<void>> goOnline(std::optional<int> port) override
-    {
-        return call(__func__, port);
-    }
-    QFuture<Result<void>> goOffline() override { return call(__func__); }
-    QFuture<Result<broker::Settings>> settings() override { return call(__func__); }
-    QFuture<Result<void>> setSettings(const broker::Settings &settings,
-                                      const Original<broker::Settings> &original) override
-    {
-        return call(__func__, settings, original);
-    }
-    QFuture<Result<void>> setUser(const QString &name,
-                                  const std::optional<QString> &password) override
-    {
-        return call(__func__, name, password);
-    }
-    QFuture<Result<void>> saveDestination(
-        const broker::DestinationName &name, const broker::DestinationSettings &settings,
-        const Original<broker::DestinationSettings> &original) override
-    {
-        return call(__func__, name, settings, original);
-    }
-    QFuture<Result<void>> pause(const broker::DestinationName &name, broker::Pause pause) override
-    {
-        return call(__func__, name, pause);
-    }
-    QFuture<Result<qint64>> purge(const broker::DestinationName &name,
-                                  broker::Disposal disposal) override
-    {
-        return call(__func__, name, disposal);
-    }
-    QFuture<Result<void>> removeDestination(
-        const broker::DestinationName &name, broker::Disposal disposal,
-        const Original<broker::DestinationSettings> &original) override
-    {
-        return call(__func__, name, disposal, original);
-    }
-    QFuture<Result<qint64>> purgeSubscription(broker::SubscriptionId id,
-                                              broker::Disposal disposal) override
-    {
-        return call(__func__, id, disposal);
-    }
-    QFuture<Result<void>> removeSubscription(broker::SubscriptionId id,
-                                             broker::Disposal disposal) override
-    {
-        return call(__func__, id, disposal);
-    }
-    QFuture<Result<void>> closeConnection(broker::ConnectionId id) override
-    {
-        return call(__func__, id);
-    }
-    QFuture<Result<void>> rollBack(broker::TransactionId id) override { return call(__func__, id); }
-    QFuture<Result<broker::BrowsePage>> browse(const broker::BrowseRequest &request) override
-    {
-        return call(__func__, request);
-    }
-    QFuture<Result<broker::QueuedMessage>> message(broker::SubscriptionId subscription,
-                                                   broker::Sequence sequence) override
-    {
-        return call(__func__, subscription, sequence);
-    }
-    QFuture<Result<void>> send(const broker::DestinationName &name,
-                               const AmqpMessage &message) override
-    {
-        return call(__func__, name, message);
-    }
-    QFuture<Result<qint64>> removeMessages(broker::SubscriptionId subscription,
-                                           const std::vector<broker::Sequence> &sequences,
-                                           broker::Disposal disposal) override
-    {
-        return call(__func__, subscription, sequences, disposal);
-    }
-    QFuture<Result<void>> resend(const std::vector<broker::Sequence> &sequences) override
-    {
-        return call(__func__, sequences);
-    }
-    QFuture<Result<std::vector<broker::MessageTrace>>> traces() override { return call(__func__); }
+    MILLRACE_BROKER_SERVICE_METHODS(MILLRACE_REMOTE_METHOD)
 };
 
-class RemotePublisherService final : public PublisherService, private Proxy
+class RemotePublisherService final : public Proxy<PublisherService>
 {
 public:
     explicit RemotePublisherService(const Backend &backend) : Proxy(backend, "publisher") {}
 
-    QFuture<Result<publisher::Receipt>> publish(const publisher::PublishRequest &request) override
-    {
-        return call(__func__, request);
-    }
-    QFuture<Result<void>> validate(const publisher::DocumentType &type,
-                                   const QByteArray &content) override
-    {
-        return call(__func__, type, content);
-    }
-    QFuture<Result<std::vector<publisher::DocumentType>>> documentTypes() override
-    {
-        return call(__func__);
-    }
-    QFuture<Result<void>> saveDocumentType(
-        const publisher::DocumentType &type,
-        const Original<publisher::DocumentType> &original) override
-    {
-        return call(__func__, type, original);
-    }
-    QFuture<Result<void>> removeDocumentType(
-        const QString &name, const Original<publisher::DocumentType> &original) override
-    {
-        return call(__func__, name, original);
-    }
-    QFuture<Result<std::vector<publisher::Connection>>> connections() override
-    {
-        return call(__func__);
-    }
-    QFuture<Result<void>> saveConnection(const publisher::Connection &connection,
-                                         const Original<publisher::Connection> &original) override
-    {
-        return call(__func__, connection, original);
-    }
-    QFuture<Result<void>> removeConnection(const QString &name,
-                                           const Original<publisher::Connection> &original) override
-    {
-        return call(__func__, name, original);
-    }
-    QFuture<Result<std::vector<publisher::ConnectionStatus>>> status() override
-    {
-        return call(__func__);
-    }
-    QFuture<Result<std::vector<publisher::StoredDocument>>> storedDocuments(
-        const QString &connection, qint64 after, int limit) override
-    {
-        return call(__func__, connection, after, limit);
-    }
-    QFuture<Result<QByteArray>> storedContent(const QString &connection, qint64 number) override
-    {
-        return call(__func__, connection, number);
-    }
-    QFuture<Result<std::vector<publisher::AuditEntry>>> auditLog(
-        const publisher::AuditQuery &query) override
-    {
-        return call(__func__, query);
-    }
-    QFuture<Result<QByteArray>> auditContent(qint64 entryId) override
-    {
-        return call(__func__, entryId);
-    }
-    QFuture<Result<publisher::Receipt>> resubmit(qint64 entryId) override
-    {
-        return call(__func__, entryId);
-    }
-    QFuture<Result<qint64>> resubmitAll(const QString &documentType) override
-    {
-        return call(__func__, documentType);
-    }
-    QFuture<Result<void>> deleteAudited(qint64 entryId) override { return call(__func__, entryId); }
+    MILLRACE_PUBLISHER_SERVICE_METHODS(MILLRACE_REMOTE_METHOD)
 };
 
-class RemoteAs4Service final : public As4Service, private Proxy
+class RemoteAs4Service final : public Proxy<As4Service>
 {
 public:
     explicit RemoteAs4Service(const Backend &backend) : Proxy(backend, "as4") {}
 
-    QFuture<Result<as4::Configuration>> configuration() override { return call(__func__); }
-    QFuture<Result<void>> save(const std::vector<as4::Policy> &policies,
-                               const std::vector<as4::Profile> &profiles,
-                               const Original<as4::Configuration> &original) override
-    {
-        return call(__func__, policies, profiles, original);
-    }
-    QFuture<Result<void>> saveSettings(const as4::Settings &settings,
-                                       const Original<as4::Settings> &original) override
-    {
-        return call(__func__, settings, original);
-    }
-    QFuture<Result<void>> removePolicy(const QString &name,
-                                       const Original<as4::Configuration> &original) override
-    {
-        return call(__func__, name, original);
-    }
-    QFuture<Result<void>> removeProfile(const QString &name,
-                                        const Original<as4::Configuration> &original) override
-    {
-        return call(__func__, name, original);
-    }
-    QFuture<Result<std::vector<as4::Transfer>>> transfers(const as4::TransferQuery &query) override
-    {
-        return call(__func__, query);
-    }
-    QFuture<Result<as4::TransferDetail>> transfer(as4::TransferId id) override
-    {
-        return call(__func__, id);
-    }
-    QFuture<Result<QByteArray>> envelope(as4::TransferId id, qint64 eventId) override
-    {
-        return call(__func__, id, eventId);
-    }
-    QFuture<Result<void>> exportSourceMessage(as4::TransferId id, const QString &path) override
-    {
-        return call(__func__, id, path);
-    }
-    QFuture<Result<as4::TransferId>> sendTest(const QString &profile) override
-    {
-        return call(__func__, profile);
-    }
-    QFuture<Result<void>> resubmit(as4::TransferId id, as4::Resubmission how) override
-    {
-        return call(__func__, id, how);
-    }
-    QFuture<Result<qint64>> resubmitFailed(const QString &profile) override
-    {
-        return call(__func__, profile);
-    }
-    QFuture<Result<void>> cancel(as4::TransferId id) override { return call(__func__, id); }
-    QFuture<Result<void>> remove(as4::TransferId id) override { return call(__func__, id); }
-    QFuture<Result<void>> retryNow() override { return call(__func__); }
+    MILLRACE_AS4_SERVICE_METHODS(MILLRACE_REMOTE_METHOD)
 };
 
 } // namespace

@@ -77,7 +77,7 @@ struct Table
 {
     template<typename Return, typename... Params>
     void add(const char *name, Return (Service::*method)(Params...),
-             StateTracker::Scope changes = Nothing) const
+             StateTracker::Scope changes) const
     {
         const auto run = [&target = service, method](const Call &call,
                                                      const std::decay_t<Params> &...params) {
@@ -99,6 +99,14 @@ struct Table
 
 template<typename Service>
 Table(Methods &, Service &, QString) -> Table<Service>;
+
+#define MILLRACE_ADD_METHOD(name, count, changes) table.add(#name, &Service::name, changes);
+#define MILLRACE_ADD_SERVICE(member, list)                                                         \
+    {                                                                                              \
+        using Service = std::remove_reference_t<decltype(services.member)>;                        \
+        const Table table{methods, services.member, u"" #member "."_s};                            \
+        list(MILLRACE_ADD_METHOD)                                                                  \
+    }
 
 void addSaveChannel(Methods &methods, ChannelService &service)
 {
@@ -179,265 +187,27 @@ Methods serviceMethods(const EngineServices &services)
     addDebugSessions(methods, services.preview);
     addTestListener(methods, services.testPeer);
 
+    // The proxies of these two replace an error, so they are not in the list.
     const Table channels{methods, services.channels, u"channels."_s};
-    channels.add("setChannelEnabled", &ChannelService::setChannelEnabled, Everything);
-    channels.add("removeChannel", &ChannelService::removeChannel, Everything);
-    channels.add("checkChannel", &ChannelService::checkChannel);
-    channels.add("checkWorkspace", &ChannelService::checkWorkspace);
-    channels.add("chooseJava", &ChannelService::chooseJava);
-    channels.add("workspaceNames", &ChannelService::workspaceNames);
-    channels.add("checkDestinations", &ChannelService::checkDestinations);
-    channels.add("runConnectorAction", &ChannelService::runConnectorAction);
-    channels.add("findFreePort", &ChannelService::findFreePort);
-    channels.add("createFolder", &ChannelService::createFolder);
-    channels.add("createFile", &ChannelService::createFile);
-    channels.add("importXml", &ChannelService::importXml, Everything);
-    channels.add("importUntrusted", &ChannelService::importUntrusted, Everything);
-    channels.add("exportChannel", &ChannelService::exportChannel);
-    channels.add("exportChannelGroup", &ChannelService::exportChannelGroup);
+    channels.add("chooseJava", &ChannelService::chooseJava, Nothing);
+    channels.add("findFreePort", &ChannelService::findFreePort, Nothing);
 
-    const Table deployment{methods, services.deployment, u"deployment."_s};
-    deployment.add("review", &DeploymentService::review, Everything);
-    deployment.add("reviewSaved", &DeploymentService::reviewSaved);
-    deployment.add("relatedChannels", &DeploymentService::relatedChannels);
-    deployment.add("apply", &DeploymentService::apply, Status);
-    deployment.add("applyToSet", &DeploymentService::applyToSet, Status);
-    deployment.add("startConnector", &DeploymentService::startConnector, Status);
-    deployment.add("stopConnector", &DeploymentService::stopConnector, Status);
-    deployment.add("retryQueue", &DeploymentService::retryQueue, Status);
-    deployment.add("continueQueue", &DeploymentService::continueQueue, Status);
-    deployment.add("deployAtStartup", &DeploymentService::deployAtStartup, Status);
-    deployment.add("deployAll", &DeploymentService::deployAll, Status);
-    deployment.add("redeployAll", &DeploymentService::redeployAll, Status);
-    deployment.add("undeployAll", &DeploymentService::undeployAll, Status);
-    deployment.add("interruptAll", &DeploymentService::interruptAll);
-    deployment.add("isHeld", &DeploymentService::isHeld);
-    deployment.add("release", &DeploymentService::release, Status);
-
-    const Table messages{methods, services.messages, u"messages."_s};
-    messages.add("send", &MessageService::send, Status);
-    messages.add("findMessages", &MessageService::findMessages);
-    messages.add("loadMessage", &MessageService::loadMessage);
-    messages.add("attachment", &MessageService::attachment);
-    messages.add("messageIds", &MessageService::messageIds);
-    messages.add("errorGroups", &MessageService::errorGroups);
-    messages.add("fieldStatistics", &MessageService::fieldStatistics);
-    messages.add("people", &MessageService::people);
-    messages.add("planReprocess", &MessageService::planReprocess);
-    messages.add("resolve", &MessageService::resolve, Status);
-    messages.add("takeOutOfQueue", &MessageService::takeOutOfQueue, Status);
-    messages.add("reprocess", &MessageService::reprocess, Status);
-    messages.add("reprocessChannels", &MessageService::reprocessChannels, Status);
-    messages.add("resumeReprocessing", &MessageService::resumeReprocessing, Status);
-    messages.add("cancelReprocessing", &MessageService::cancelReprocessing);
-    messages.add("reprocessJobs", &MessageService::reprocessJobs);
-    messages.add("unmatchedValues", &MessageService::unmatchedValues);
-    messages.add("searchGaps", &MessageService::searchGaps);
-    messages.add("deleteMessages", &MessageService::deleteMessages, Status);
-    messages.add("deleteAllMessages", &MessageService::deleteAllMessages, Status);
-    messages.add("exportMessages", &MessageService::exportMessages);
-    messages.add("importMessages", &MessageService::importMessages, Status);
-    messages.add("outdatedQueues", &MessageService::outdatedQueues);
-    messages.add("readdressQueue", &MessageService::readdressQueue, Status);
-    messages.add("clearStatistics", &MessageService::clearStatistics, Status);
-    messages.add("prunerSettings", &MessageService::prunerSettings);
-    messages.add("setPrunerSettings", &MessageService::setPrunerSettings);
-    messages.add("prune", &MessageService::prune, Status);
-    messages.add("haltPruner", &MessageService::haltPruner);
-
-    const Table configuration{methods, services.configuration, u"configuration."_s};
-    configuration.add("saveChannelGroups", &ConfigurationService::saveChannelGroups, Everything);
-    configuration.add("saveChannelTags", &ConfigurationService::saveChannelTags, Everything);
-    configuration.add("saveCodeTemplateLibraries", &ConfigurationService::saveCodeTemplateLibraries,
-                      Everything);
-    configuration.add("exportCodeTemplateLibrary",
-                      &ConfigurationService::exportCodeTemplateLibrary);
-    configuration.add("saveConfigurationMap", &ConfigurationService::saveConfigurationMap,
-                      Everything);
-    configuration.add("lookupTables", &ConfigurationService::lookupTables);
-    configuration.add("saveLookupTables", &ConfigurationService::saveLookupTables, Everything);
-    configuration.add("saveResources", &ConfigurationService::saveResources, Everything);
-    configuration.add("resourceLibraries", &ConfigurationService::resourceLibraries);
-    configuration.add("importCertificate", &ConfigurationService::importCertificate, Everything);
-    configuration.add("createCertificate", &ConfigurationService::createCertificate, Everything);
-    configuration.add("removeCertificate", &ConfigurationService::removeCertificate, Everything);
-    configuration.add("saveAlert", &ConfigurationService::saveAlert, Everything);
-    configuration.add("setAlertEnabled", &ConfigurationService::setAlertEnabled, Everything);
-    configuration.add("removeAlert", &ConfigurationService::removeAlert, Everything);
-    configuration.add("exportAlert", &ConfigurationService::exportAlert);
-    configuration.add("saveGlobalScripts", &ConfigurationService::saveGlobalScripts, Everything);
-    configuration.add("saveWorkspaceSettings", &ConfigurationService::saveWorkspaceSettings,
-                      Everything);
-    configuration.add("sendTestEmail", &ConfigurationService::sendTestEmail);
-    configuration.add("exportWorkspace", &ConfigurationService::exportWorkspace);
-    configuration.add("checkPortability", &ConfigurationService::checkPortability);
-
-    const Table history{methods, services.history, u"history."_s};
-    history.add("subjects", &HistoryService::subjects);
-    history.add("revisions", &HistoryService::revisions);
-    history.add("document", &HistoryService::document);
-    history.add("revert", &HistoryService::revert, Everything);
-    history.add("clear", &HistoryService::clear);
-
-    const Table folder{methods, services.folder, u"folder."_s};
-    folder.add("link", &FolderService::link, Everything);
-    folder.add("unlink", &FolderService::unlink, Everything);
-    folder.add("synchronize", &FolderService::synchronize, Everything);
-    folder.add("resolve", &FolderService::resolve, Everything);
-    folder.add("differences", &FolderService::differences, Everything);
-    folder.add("setTrust", &FolderService::setTrust, Everything);
-    folder.add("setAside", &FolderService::setAside, Everything);
-    folder.add("load", &FolderService::load, Everything);
-
-    const Table monitor{methods, services.monitor, u"monitor."_s};
-    monitor.add("undelivered", &MonitorService::undelivered);
-    monitor.add("attention", &MonitorService::attention);
-    monitor.add("volume", &MonitorService::volume);
-    monitor.add("storageProblem", &MonitorService::storageProblem);
-    monitor.add("hasStandby", &MonitorService::hasStandby);
-    monitor.add("inFlight", &MonitorService::inFlight);
-    monitor.add("queues", &MonitorService::queues);
-    monitor.add("queuesWithoutErrors", &MonitorService::queuesWithoutErrors);
-    monitor.add("timings", &MonitorService::timings);
-    monitor.add("sharedMaps", &MonitorService::sharedMaps);
-    monitor.add("threadNames", &MonitorService::threadNames);
-    monitor.add("threadActivities", &MonitorService::threadActivities);
-    monitor.add("alertCounts", &MonitorService::alertCounts);
-    monitor.add("trace", &MonitorService::trace);
-    monitor.add("serverEvents", &MonitorService::serverEvents);
-    monitor.add("exportEvents", &MonitorService::exportEvents);
-    monitor.add("recordEvent", &MonitorService::recordEvent);
-    monitor.add("connectionEvents", &MonitorService::connectionEvents);
-    monitor.add("logEntries", &MonitorService::logEntries);
-    monitor.add("setLogLevel", &MonitorService::setLogLevel);
-
-    const Table storage{methods, services.storage, u"storage."_s};
-    storage.add("backUp", &StorageService::backUp);
-    storage.add("backupKey", &StorageService::backupKey);
-    storage.add("setBackupKey", &StorageService::setBackupKey);
-    storage.add("restore", &StorageService::restore);
-    storage.add("check", &StorageService::check);
-    storage.add("keyFile", &StorageService::keyFile);
-    storage.add("exportKey", &StorageService::exportKey);
-
-    const Table preview{methods, services.preview, u"preview."_s};
-    preview.add("preview", &PreviewService::preview);
-    preview.add("resumeDebugging", &PreviewService::resumeDebugging);
-    preview.add("debugEvaluate", &PreviewService::debugEvaluate);
-    preview.add("debugChildren", &PreviewService::debugChildren);
-
-    const Table tests{methods, services.tests, u"tests."_s};
-    tests.add("tests", &TestService::tests);
-    tests.add("saveTest", &TestService::saveTest);
-    tests.add("removeTest", &TestService::removeTest);
-    tests.add("recordedCalls", &TestService::recordedCalls);
-    tests.add("saveRecordedCalls", &TestService::saveRecordedCalls);
-    tests.add("samples", &TestService::samples);
-    tests.add("keepSample", &TestService::keepSample);
-    tests.add("removeSample", &TestService::removeSample);
-    tests.add("chooseStoredSamples", &TestService::chooseStoredSamples);
-    tests.add("deployedSetup", &TestService::deployedSetup);
-    tests.add("draftTest", &TestService::draftTest);
-    tests.add("deidentify", &TestService::deidentify);
-    tests.add("recordTest", &TestService::recordTest);
-    tests.add("runSamples", &TestService::runSamples);
-    tests.add("latestMessages", &TestService::latestMessages);
-    tests.add("checkHistory", &TestService::checkHistory);
-
-    const Table endpoints{methods, services.endpoints, u"endpoints."_s};
-    endpoints.add("endpoints", &EndpointService::endpoints);
-    endpoints.add("formerOutput", &EndpointService::formerOutput);
-    endpoints.add("saveRule", &EndpointService::saveRule, Everything);
-    endpoints.add("saveSampleReply", &EndpointService::saveSampleReply);
-    endpoints.add("saveVariable", &EndpointService::saveVariable);
-    endpoints.add("testRule", &EndpointService::testRule);
-    endpoints.add("createFolder", &EndpointService::createFolder);
-    endpoints.add("pollOnce", &EndpointService::pollOnce);
-    endpoints.add("unisolatedCode", &EndpointService::unisolatedCode);
-    endpoints.add("saveConsent", &EndpointService::saveConsent);
-
-    const Table servers{methods, services.servers, u"servers."_s};
-    servers.add("servers", &ServerService::servers);
-    servers.add("addServer", &ServerService::addServer);
-    servers.add("changeServer", &ServerService::changeServer);
-    servers.add("removeServer", &ServerService::removeServer);
-    servers.add("readCertificate", &ServerService::readCertificate);
-    servers.add("overview", &ServerService::overview);
-    servers.add("pull", &ServerService::pull, Everything);
-    servers.add("pulledFailures", &ServerService::pulledFailures);
-    servers.add("failures", &ServerService::failures);
-    servers.add("prove", &ServerService::prove);
-    servers.add("reviewPush", &ServerService::reviewPush);
-    servers.add("push", &ServerService::push);
-    servers.add("reviewDeployment", &ServerService::reviewDeployment);
-    servers.add("deploy", &ServerService::deploy);
-    servers.add("reviewFinish", &ServerService::reviewFinish);
-    servers.add("finishPush", &ServerService::finishPush);
-    servers.add("reviewRollback", &ServerService::reviewRollback);
-    servers.add("rollBack", &ServerService::rollBack);
-    servers.add("reprocess", &ServerService::reprocess);
-
-    const Table testPeer{methods, services.testPeer, u"testPeer."_s};
-    testPeer.add("send", &TestPeerService::send);
-    testPeer.add("setReply", &TestPeerService::setReply);
-    testPeer.add("listenerNews", &TestPeerService::listenerNews);
-
-    const Table broker{methods, services.broker, u"broker."_s};
-    broker.add("status", &BrokerService::status);
-    broker.add("goOnline", &BrokerService::goOnline);
-    broker.add("goOffline", &BrokerService::goOffline);
-    broker.add("settings", &BrokerService::settings);
-    broker.add("setSettings", &BrokerService::setSettings);
-    broker.add("setUser", &BrokerService::setUser);
-    broker.add("saveDestination", &BrokerService::saveDestination);
-    broker.add("pause", &BrokerService::pause);
-    broker.add("purge", &BrokerService::purge);
-    broker.add("removeDestination", &BrokerService::removeDestination);
-    broker.add("purgeSubscription", &BrokerService::purgeSubscription);
-    broker.add("removeSubscription", &BrokerService::removeSubscription);
-    broker.add("closeConnection", &BrokerService::closeConnection);
-    broker.add("rollBack", &BrokerService::rollBack);
-    broker.add("browse", &BrokerService::browse);
-    broker.add("message", &BrokerService::message);
-    broker.add("send", &BrokerService::send);
-    broker.add("removeMessages", &BrokerService::removeMessages);
-    broker.add("resend", &BrokerService::resend);
-    broker.add("traces", &BrokerService::traces);
-
-    const Table publisher{methods, services.publisher, u"publisher."_s};
-    publisher.add("publish", &PublisherService::publish);
-    publisher.add("validate", &PublisherService::validate);
-    publisher.add("documentTypes", &PublisherService::documentTypes);
-    publisher.add("saveDocumentType", &PublisherService::saveDocumentType);
-    publisher.add("removeDocumentType", &PublisherService::removeDocumentType);
-    publisher.add("connections", &PublisherService::connections);
-    publisher.add("saveConnection", &PublisherService::saveConnection);
-    publisher.add("removeConnection", &PublisherService::removeConnection);
-    publisher.add("status", &PublisherService::status);
-    publisher.add("storedDocuments", &PublisherService::storedDocuments);
-    publisher.add("storedContent", &PublisherService::storedContent);
-    publisher.add("auditLog", &PublisherService::auditLog);
-    publisher.add("auditContent", &PublisherService::auditContent);
-    publisher.add("resubmit", &PublisherService::resubmit);
-    publisher.add("resubmitAll", &PublisherService::resubmitAll);
-    publisher.add("deleteAudited", &PublisherService::deleteAudited);
-
-    const Table as4{methods, services.as4, u"as4."_s};
-    as4.add("configuration", &As4Service::configuration);
-    as4.add("save", &As4Service::save);
-    as4.add("saveSettings", &As4Service::saveSettings);
-    as4.add("removePolicy", &As4Service::removePolicy);
-    as4.add("removeProfile", &As4Service::removeProfile);
-    as4.add("transfers", &As4Service::transfers);
-    as4.add("transfer", &As4Service::transfer);
-    as4.add("envelope", &As4Service::envelope);
-    as4.add("exportSourceMessage", &As4Service::exportSourceMessage);
-    as4.add("resubmit", &As4Service::resubmit);
-    as4.add("sendTest", &As4Service::sendTest);
-    as4.add("resubmitFailed", &As4Service::resubmitFailed);
-    as4.add("cancel", &As4Service::cancel);
-    as4.add("remove", &As4Service::remove);
-    as4.add("retryNow", &As4Service::retryNow);
+    MILLRACE_ADD_SERVICE(channels, MILLRACE_CHANNEL_SERVICE_METHODS)
+    MILLRACE_ADD_SERVICE(deployment, MILLRACE_DEPLOYMENT_SERVICE_METHODS)
+    MILLRACE_ADD_SERVICE(messages, MILLRACE_MESSAGE_SERVICE_METHODS)
+    MILLRACE_ADD_SERVICE(configuration, MILLRACE_CONFIGURATION_SERVICE_METHODS)
+    MILLRACE_ADD_SERVICE(history, MILLRACE_HISTORY_SERVICE_METHODS)
+    MILLRACE_ADD_SERVICE(folder, MILLRACE_FOLDER_SERVICE_METHODS)
+    MILLRACE_ADD_SERVICE(monitor, MILLRACE_MONITOR_SERVICE_METHODS)
+    MILLRACE_ADD_SERVICE(storage, MILLRACE_STORAGE_SERVICE_METHODS)
+    MILLRACE_ADD_SERVICE(preview, MILLRACE_PREVIEW_SERVICE_METHODS)
+    MILLRACE_ADD_SERVICE(tests, MILLRACE_TEST_SERVICE_METHODS)
+    MILLRACE_ADD_SERVICE(endpoints, MILLRACE_ENDPOINT_SERVICE_METHODS)
+    MILLRACE_ADD_SERVICE(servers, MILLRACE_SERVER_SERVICE_METHODS)
+    MILLRACE_ADD_SERVICE(testPeer, MILLRACE_TEST_PEER_SERVICE_METHODS)
+    MILLRACE_ADD_SERVICE(broker, MILLRACE_BROKER_SERVICE_METHODS)
+    MILLRACE_ADD_SERVICE(publisher, MILLRACE_PUBLISHER_SERVICE_METHODS)
+    MILLRACE_ADD_SERVICE(as4, MILLRACE_AS4_SERVICE_METHODS)
     return methods;
 }
 

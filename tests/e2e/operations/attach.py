@@ -326,11 +326,11 @@ def fuzz(engine, name, port, seconds, seed):
     """Learns the parameters of each method from its errors and from results, and mutates them."""
     rng, client, channel = random.Random(seed), Client(engine), channel_of(engine)
     source = (TESTS.parent / "engine/services/rpc" / "service_methods.cpp").read_text()
-    methods = [
-        f"{s}.{m}"
-        for s, m in re.findall(r'(\w+)\.add(?:Save)?\(\s*"(\w+)"', source)
-        if not NOT_FUZZED.search(f"{s}.{m}")
-    ]
+    methods = [f"channels.{m}" for m in re.findall(r'channels\.add\("(\w+)"', source)]
+    for service, header in re.findall(r"ADD_SERVICE\((\w+), MILLRACE_(\w+)_METHODS", source):
+        listed = (TESTS.parent / f"engine/api/{header.lower()}.h").read_text()
+        methods += [f"{service}.{m}" for m in re.findall(r"^    X\((\w+),", listed, re.M)]
+    methods = [method for method in methods if not NOT_FUZZED.search(method)]
     members = re.findall(
         r"^STRUCT\([\w:]+,([^)]*)\)",
         (TESTS.parent / "engine/services/rpc" / "types.cpp").read_text(),
