@@ -34,8 +34,6 @@ public:
     bool isRunning() const { return m_isRunning; }
     /// Returns whether another run has been requested during this one.
     bool isRequested() const { return m_isRequested; }
-    /// Forgets that request.
-    void dropRequest() { m_isRequested = false; }
 
 private:
     bool m_isRunning = false;

@@ -2,11 +2,12 @@
 #include "ui/messages/compare_page.h"
 
 #include "engine/base/literals.h"
+#include "engine/base/when_ready.h"
 #include "ui/common/core/channel_list.h"
-#include "ui/common/core/inline_or_async.h"
 #include "ui/common/core/message_text.h"
 #include "ui/common/theme/fonts.h"
 #include "ui/common/theme/status_chip.h"
+#include "ui/common/viewer/compared_panes.h"
 #include "ui/common/viewer/content_pane.h"
 #include "ui/common/viewer/name_value_tree.h"
 #include "ui/common/viewer/text/named_fields.h"
@@ -21,6 +22,7 @@
 #include <QLineEdit>
 #include <QRegularExpressionValidator>
 #include <QSplitter>
+#include <QtConcurrent/QtConcurrentRun>
 
 namespace millrace::ui {
 
@@ -162,13 +164,12 @@ QWidget *ComparePage::buildBody()
         m_differences->header()->resizeSection(column, scaled(width, this));
     connect(m_differences, &QTreeWidget::currentItemChanged, this, &ComparePage::showDifference);
 
-    auto *panes = new QSplitter(Qt::Horizontal);
-    for (Side &side : m_sides) {
-        side.pane = new ContentPane;
-        side.pane->setNumber(panes->count() + 1);
-        side.pane->text()->setWrap(ContentText::Wrap::On);
-        panes->addWidget(side.pane);
-        connect(side.pane, &ContentPane::contentArrived, this, &ComparePage::markDifferences);
+    m_panes = new ComparedPanes;
+    connect(m_panes, &ComparedPanes::compared, this, &ComparePage::nameDifferences);
+    for (const size_t at : {0u, 1u}) {
+        Side &side = m_sides[at];
+        side.pane = m_panes->pane(at);
+        side.pane->setNumber(int(at) + 1);
         connect(side.pane, &ContentPane::stageChosen, this, [this](StageKey stage) {
             m_stage = storedAs(stage);
             showStages();
@@ -177,9 +178,8 @@ QWidget *ComparePage::buildBody()
             Q_EMIT navigationRequested({PageId::Channel, address(side).channel, SummaryPlace()});
         });
     }
-    panes->setSizes({10000, 10000});
     auto *right = new QSplitter(Qt::Vertical);
-    right->addWidget(panes);
+    right->addWidget(m_panes);
     right->addWidget(m_differences);
     right->setSizes({30000, 20000});
     auto *body = new QSplitter(Qt::Horizontal);
@@ -187,7 +187,7 @@ QWidget *ComparePage::buildBody()
     body->addWidget(right);
     body->setStretchFactor(1, 1);
     body->setSizes({scaled(260, this), scaled(700, this)});
-    for (QSplitter *splitter : {panes, right, body})
+    for (QSplitter *splitter : {right, body})
         splitter->setChildrenCollapsible(false);
     return body;
 }
@@ -243,7 +243,7 @@ QString ComparePage::iconName() const
 void ComparePage::load()
 {
     const auto ticket = m_latest.start();
-    m_marksRequest.discard();
+    m_panes->setNotice({});
     m_stages.clear();
     m_stageList->clear();
     m_differences->clear();
@@ -254,9 +254,10 @@ void ComparePage::load()
         const MessageAddress wanted = address(side);
         const Result<ChannelConfig> channel = m_channelService.channelConfig(wanted.channel);
         side.loaded.reset();
-        side.pane->setNotice(channel ? QString() : tr("Choose a channel."));
-        if (!channel)
+        if (!channel) {
+            side.pane->setNotice(tr("Choose a channel."));
             continue;
+        }
         side.pane->setChannel(*channel);
         whenReady(this, m_messageService.loadMessage(wanted.channel, wanted.id),
                   [this, &side, ticket, wanted, channel](const Result<Message> &message) {
@@ -365,40 +366,21 @@ void ComparePage::showStage()
         row->setFlags(Qt::NoItemFlags);
         row->setFirstColumnSpanned(true);
     }
-    markDifferences();
+    m_panes->compare();
 }
 
-void ComparePage::markDifferences()
+void ComparePage::nameDifferences()
 {
-    m_changed = {};
-    const auto ticket = m_marksRequest.start();
-    const ContentText *first = m_sides[0].pane->text();
-    const ContentText *second = m_sides[1].pane->text();
-    if (first->content().text.isEmpty() || second->content().text.isEmpty())
-        return;
-
-    runInlineOrAsync(
-        this, first->content().text.size() + second->content().text.size(),
-        [texts = std::array{first->content(), second->content()},
-         formats = std::array{first->format(), second->format()}] {
-            return changedRanges(texts, formats);
-        },
-        [this, ticket](const std::array<ChangedRanges, 2> &changed) {
-            if (ticket.isStale())
-                return;
-            m_changed = changed;
-            for (const size_t side : {0u, 1u}) {
-                ContentText *text = m_sides[side].pane->text();
-                text->setDifferences(changed[side].ranges);
-                for (int row = 0; row < m_differences->topLevelItemCount(); ++row) {
-                    QTreeWidgetItem *item = m_differences->topLevelItem(row);
-                    const QString name = describeFields(
-                        item->data(0, comparedFieldsRole).toStringList(), changed[side], *text);
-                    if (!name.isEmpty())
-                        setFullValue(item, 1, name);
-                }
-            }
-        });
+    for (const size_t side : {0u, 1u}) {
+        for (int row = 0; row < m_differences->topLevelItemCount(); ++row) {
+            QTreeWidgetItem *item = m_differences->topLevelItem(row);
+            const QString name = describeFields(item->data(0, comparedFieldsRole).toStringList(),
+                                                m_panes->changes()[side],
+                                                *m_sides[side].pane->text());
+            if (!name.isEmpty())
+                setFullValue(item, 1, name);
+        }
+    }
 }
 
 void ComparePage::showDifference()
@@ -409,8 +391,8 @@ void ComparePage::showDifference()
         if (name.endsWith(u"(order)")) // Its value says what has moved.
             name =
                 fullValue(item, m_differences->columnCount() - 1).section(u" at position "_s, 0, 0);
-        const auto field = m_changed[side].byName.constFind(name);
-        if (field != m_changed[side].byName.constEnd())
+        const auto field = m_panes->changes()[side].byName.constFind(name);
+        if (field != m_panes->changes()[side].byName.constEnd())
             m_sides[side].pane->text()->showRange(field->start, field->end);
     }
 }

@@ -14,6 +14,7 @@ class QTreeWidget;
 namespace millrace::ui {
 
 class ChannelList;
+class ComparedPanes;
 class ContentPane;
 
 /// Returns the target that compares two messages.
@@ -55,7 +56,7 @@ private:
     void compare();
     void showStages();
     void showStage();
-    void markDifferences();
+    void nameDifferences();
     void showDifference();
 
     ChannelService &m_channelService;
@@ -63,13 +64,11 @@ private:
     const ChannelList &m_channels;
     std::array<Side, 2> m_sides;
     std::vector<StageComparison> m_stages;
-    std::array<ChangedRanges, 2> m_changed;
+    ComparedPanes *m_panes = nullptr;
     StageKey m_stage;
     QTreeWidget *m_stageList = nullptr;
     QTreeWidget *m_differences = nullptr;
-    // These identify stale background results.
     LatestRequest m_latest;
-    LatestRequest m_marksRequest;
 };
 
 } // namespace millrace::ui

@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/datatype/fhir/definitions.h"
+#include "engine/text/byte_order_mark.h"
 #include "engine/text/json_tree.h"
 
 #include <QDate>
@@ -258,11 +259,6 @@ private:
     std::vector<Problem> m_problems;
 };
 
-QByteArrayView withoutByteOrderMark(QByteArrayView json)
-{
-    return json.startsWith("\xEF\xBB\xBF") ? json.sliced(3) : json;
-}
-
 } // namespace
 
 QString Problem::sentence() const
@@ -272,7 +268,7 @@ QString Problem::sentence() const
 
 std::vector<Problem> validate(QByteArrayView json)
 {
-    json = withoutByteOrderMark(json);
+    json = json.sliced(byteOrderMarkSize(json));
     if (json.trimmed().startsWith('<'))
         return {{{}, u"the content is XML, and only FHIR in JSON can be checked"_s}};
     const Result<JsonNode> root = parseJson(json);
@@ -285,7 +281,7 @@ std::vector<Problem> validate(QByteArrayView json)
 
 QString resourceTypeOf(QByteArrayView json)
 {
-    const Result<JsonNode> root = parseJson(withoutByteOrderMark(json));
+    const Result<JsonNode> root = parseJson(json.sliced(byteOrderMarkSize(json)));
     const QString name = root ? stringMember(*root, u"resourceType"_s) : QString();
     return !name.isEmpty() && findResource(name) ? name : QString();
 }

@@ -3,9 +3,9 @@
 
 #include "engine/base/literals.h"
 #include "engine/model/matching/search_pattern.h"
+#include "engine/text/json_text.h"
 #include "engine/text/xml/xml_escaping.h"
 
-#include <QJsonArray>
 #include <QJsonDocument>
 #include <QSet>
 
@@ -82,9 +82,9 @@ bool coversPosition(int own, int other)
 
 QString withJsonEscapes(const QString &text)
 {
-    return QString::fromUtf8(QJsonDocument(QJsonArray{text}).toJson(QJsonDocument::Compact))
-        .sliced(2)
-        .chopped(2);
+    QByteArray quoted;
+    appendJsonString(quoted, QStringView(text));
+    return QString::fromUtf8(quoted).sliced(1).chopped(1);
 }
 
 // A name without a prefix matches any prefix.

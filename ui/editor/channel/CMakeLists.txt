@@ -43,8 +43,8 @@ millrace_add_module(millrace_ui_channel AUTOMOC COLD
         route_node.cpp
         route_picture.cpp
         sent_preview.cpp
-        stop_slider.cpp
         storage_meter.cpp
+        storage_slider.cpp
         storage_table_model.cpp
         storage_view.cpp
         summary_view.cpp

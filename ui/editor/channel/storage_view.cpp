@@ -10,8 +10,8 @@
 #include "ui/common/widgets/elided_label.h"
 #include "ui/common/widgets/message_bar.h"
 #include "ui/common/widgets/text.h"
-#include "ui/editor/channel/stop_slider.h"
 #include "ui/editor/channel/storage_meter.h"
+#include "ui/editor/channel/storage_slider.h"
 
 #include <QAccessible>
 #include <QCheckBox>
@@ -205,7 +205,7 @@ StorageView::StorageView(ChannelDocument &document, MessageService &messageServi
       m_meter(new StorageMeter(messageService, document.id(), this)),
       m_measured(new ElidedLabel(this)), m_more(quietLabel(tr("keeps more"), this)),
       m_less(quietLabel(tr("writes less"), this)),
-      m_slider(new StopSlider(int(allStorageModes.size()), this)), m_table(new QTableView(this)),
+      m_slider(new StorageSlider(int(allStorageModes.size()), this)), m_table(new QTableView(this)),
       m_fold(new QToolButton(this)), m_sentence(new QLabel(this)), m_bar(new MessageBar(this)),
       m_total(new QLabel(this))
 {

@@ -16,7 +16,7 @@ namespace millrace::ui {
 
 class ChannelDocument;
 class MessageBar;
-class StopSlider;
+class StorageSlider;
 class StorageMeter;
 class StorageTableModel;
 
@@ -66,7 +66,7 @@ private:
     QLabel *m_measured;
     QLabel *m_more;
     QLabel *m_less;
-    StopSlider *m_slider;
+    StorageSlider *m_slider;
     QTableView *m_table;
     QToolButton *m_fold;
     QLabel *m_sentence;

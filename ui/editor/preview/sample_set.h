@@ -74,9 +74,6 @@ public:
     void setReviewOfDeployment(std::optional<EditReview> review);
     /// Returns that review once its version is deployed, until the next deployment, or else null.
     const EditReview *reviewOfDeployment() const;
-    /// Returns the result of compiling the channel and running its deploy scripts, if it is
-    /// current.
-    const std::optional<SampleResult> &deploymentResult() const { return m_deploymentResult; }
     const StoredMessageCheck &storedMessages() const { return m_stored; }
     /// Returns the number of messages for storedMessages(), or 0 if the channel is not deployed.
     int storedCount() const { return m_deployed ? int(m_latestMessages.size()) : 0; }

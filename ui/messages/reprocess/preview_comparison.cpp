@@ -4,9 +4,8 @@
 #include "engine/api/message_service.h"
 #include "engine/base/when_ready.h"
 #include "engine/model/message/earlier_runs.h"
-#include "ui/common/core/inline_or_async.h"
 #include "ui/common/theme/fonts.h"
-#include "ui/common/viewer/changes/field_differences.h"
+#include "ui/common/viewer/compared_panes.h"
 #include "ui/common/viewer/content_pane.h"
 #include "ui/common/viewer/patient_mask.h"
 #include "ui/common/widgets/link_button.h"
@@ -15,12 +14,11 @@
 
 #include <QBoxLayout>
 #include <QComboBox>
-#include <QSplitter>
 
 namespace millrace::ui {
 
 PreviewComparison::PreviewComparison(MessageService &service, QWidget *parent)
-    : QWidget(parent), m_service(service), m_choice(new QComboBox)
+    : QWidget(parent), m_service(service), m_choice(new QComboBox), m_panes(new ComparedPanes)
 {
     setObjectName(u"previewComparison"_s);
     m_choice->setObjectName(u"comparedExample"_s);
@@ -35,21 +33,11 @@ PreviewComparison::PreviewComparison(MessageService &service, QWidget *parent)
     bar->addStretch();
     bar->addWidget(close);
 
-    auto *panes = new QSplitter;
-    panes->setChildrenCollapsible(false);
-    for (ContentPane *&pane : m_panes) {
-        pane = new ContentPane;
-        pane->text()->setWrap(ContentText::Wrap::On);
-        panes->addWidget(pane);
-        connect(pane, &ContentPane::contentArrived, this, &PreviewComparison::markDifferences);
-    }
-    panes->setSizes({10000, 10000});
-
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
     column->addLayout(bar);
-    column->addWidget(panes, 1);
+    column->addWidget(m_panes, 1);
 
     connect(m_choice, &QComboBox::activated, this, &PreviewComparison::load);
     connect(close, &LinkButton::clicked, this, &PreviewComparison::closeRequested);
@@ -79,9 +67,7 @@ void PreviewComparison::setPlans(const std::vector<ReprocessPlan> &plans, const 
 
 void PreviewComparison::load()
 {
-    m_marksRequest.discard();
-    for (ContentPane *pane : m_panes)
-        pane->setNotice({});
+    m_panes->setNotice({});
     if (m_examples.empty())
         return;
 
@@ -91,7 +77,7 @@ void PreviewComparison::load()
                   if (stored)
                       showExample(example, *stored);
                   else
-                      m_panes.front()->setNotice(stored.error().message);
+                      m_panes->pane(0)->setNotice(stored.error().message);
               }));
 }
 
@@ -111,32 +97,12 @@ void PreviewComparison::showExample(const Example &example, const Message &store
         StageContent content = stageContent(messages[side], example.channel, stage);
         content.filteredBy.clear(); // The reason names the rules, but there are no links here.
         content.isNotStored = false;
-        m_panes[side]->setStage(stage);
-        m_panes[side]->setTitle(titles[side]);
-        m_panes[side]->setContent(
+        m_panes->pane(side)->setStage(stage);
+        m_panes->pane(side)->setTitle(titles[side]);
+        m_panes->pane(side)->setContent(
             content, isMaskOn() ? std::make_shared<const PatientMask>(messages[side]) : nullptr);
     }
-    markDifferences();
-}
-
-void PreviewComparison::markDifferences()
-{
-    const auto ticket = m_marksRequest.start();
-    const ContentText *first = m_panes[0]->text();
-    const ContentText *second = m_panes[1]->text();
-    if (first->content().text.isEmpty() || second->content().text.isEmpty())
-        return;
-
-    runInlineOrAsync(
-        this, first->content().text.size() + second->content().text.size(),
-        [texts = std::array{first->content(), second->content()},
-         formats = std::array{first->format(), second->format()}] {
-            return changedRanges(texts, formats);
-        },
-        ticket.guard([this](const std::array<ChangedRanges, 2> &changed) {
-            for (const size_t side : {0u, 1u})
-                m_panes[side]->text()->setDifferences(changed[side].ranges);
-        }));
+    m_panes->compare();
 }
 
 } // namespace millrace::ui

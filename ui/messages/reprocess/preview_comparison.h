@@ -7,8 +7,6 @@
 
 #include <QWidget>
 
-#include <array>
-
 class QComboBox;
 
 namespace millrace {
@@ -17,7 +15,7 @@ class MessageService;
 
 namespace millrace::ui {
 
-class ContentPane;
+class ComparedPanes;
 
 /// Shows the stored content of a failure beside what a preview of Process again has made of it, and
 /// marks the fields that differ. A message that cannot be loaded is reported in its pane. UI thread
@@ -45,15 +43,12 @@ private:
 
     void load();
     void showExample(const Example &example, const Message &stored);
-    void markDifferences();
 
     MessageService &m_service;
     std::vector<Example> m_examples;
     QComboBox *m_choice;
-    std::array<ContentPane *, 2> m_panes{}; ///< The stored content, and the previewed one.
-    // These identify stale background results.
+    ComparedPanes *m_panes; ///< The stored content, and the previewed one.
     LatestRequest m_latest;
-    LatestRequest m_marksRequest;
 };
 
 } // namespace millrace::ui

@@ -10,7 +10,7 @@
 #include "ui/editor/channel/destination_table.h"
 #include "ui/editor/channel/destination_table_model.h"
 #include "ui/editor/channel/route_node.h"
-#include "ui/editor/channel/stop_slider.h"
+#include "ui/editor/channel/storage_slider.h"
 
 #include <QClipboard>
 #include <QLineEdit>
@@ -112,7 +112,7 @@ private Q_SLOTS:
             QVERIFY(save(tree) && go(tree.string("id"), SummaryPlace()));
             QCOMPARE(nodes().size(), 21);
             QVERIFY(std::ranges::all_of(nodes(), isWhollyVisible));
-            QVERIFY(isWhollyVisible(window().page()->findChild<StopSlider *>()));
+            QVERIFY(isWhollyVisible(window().page()->findChild<StorageSlider *>()));
         }
     }
 

@@ -4,8 +4,8 @@
 #include "ui/common/core/inline_or_async.h"
 #include "ui/common/core/message_text.h"
 #include "ui/common/theme/fonts.h"
-#include "ui/common/viewer/changes/field_differences.h"
 #include "ui/common/viewer/changes/message_changes.h"
+#include "ui/common/viewer/compared_panes.h"
 #include "ui/common/viewer/content_pane.h"
 #include "ui/common/viewer/patient_mask.h"
 #include "ui/common/widgets/cell_delegates.h"
@@ -97,19 +97,12 @@ std::optional<DataTypeConfig> dataTypeOfPart(const QString &part, const ChannelC
 } // namespace
 
 ResultComparison::ResultComparison(QWidget *parent)
-    : QWidget(parent), m_header(new PaneHeader(tr("Results"))), m_table(new QTreeWidget)
+    : QWidget(parent), m_panes(new ComparedPanes), m_header(new PaneHeader(tr("Results"))),
+      m_table(new QTreeWidget)
 {
     setObjectName(u"resultComparison"_s);
-    auto *panes = new QSplitter;
-    panes->setChildrenCollapsible(false);
-    for (ContentPane *&pane : m_panes) {
-        pane = new ContentPane;
-        pane->setObjectName(&pane == &m_panes.front() ? u"comparedBefore"_s : u"comparedAfter"_s);
-        pane->text()->setWrap(ContentText::Wrap::On);
-        panes->addWidget(pane);
-        connect(pane, &ContentPane::contentArrived, this, &ResultComparison::markDifferences);
-    }
-    panes->setSizes({10000, 10000});
+    m_panes->pane(0)->setObjectName(u"comparedBefore"_s);
+    m_panes->pane(1)->setObjectName(u"comparedAfter"_s);
 
     m_table->setObjectName(u"comparedFields"_s);
     m_table->setAccessibleName(tr("Differences by field"));
@@ -131,7 +124,7 @@ ResultComparison::ResultComparison(QWidget *parent)
 
     auto *rows = new QSplitter(Qt::Vertical);
     rows->setChildrenCollapsible(false);
-    rows->addWidget(panes);
+    rows->addWidget(m_panes);
     rows->addWidget(below);
     rows->setSizes({scaled(700, this), scaled(300, this)});
     auto *layout = new QVBoxLayout(this);
@@ -260,13 +253,14 @@ void ResultComparison::showCurrent()
     const QString before = m_table->headerItem()->text(Before) + u" · "_s + label;
     const QString after = m_table->headerItem()->text(After) + u" · "_s + label;
     if (m_message.differences.empty() && (item || part.isEmpty())) {
-        showPart(m_panes[0], tr("Input"), m_message.before, ReviewedMessage::inputPart);
-        showPart(m_panes[1], label, m_message.before, part);
+        showPart(m_panes->pane(0), tr("Input"), m_message.before, ReviewedMessage::inputPart);
+        showPart(m_panes->pane(1), label, m_message.before, part);
     } else {
-        showPart(m_panes[0], before, m_message.before, part);
-        showPart(m_panes[1], after, m_message.after, part);
+        showPart(m_panes->pane(0), before, m_message.before, part);
+        showPart(m_panes->pane(1), after, m_message.after, part);
     }
-    markDifferences();
+    m_panes->compare(m_message.differences.empty() ? ComparedPanes::Marks::None
+                                                   : ComparedPanes::Marks::Differences);
     Q_EMIT currentDifferenceChanged();
 }
 
@@ -279,7 +273,7 @@ void ResultComparison::showPart(ContentPane *pane, const QString &title, const T
         const std::vector<TestDifference> &differences = m_message.differences;
         const bool hasReason = m_effect.kind == MessageEffect::Kind::Failing && !differences.empty()
             && !differences.front().part.endsWith(u"/status");
-        if (!hasReason || pane == m_panes.front())
+        if (!hasReason || pane == m_panes->pane(0))
             return pane->setNotice(tr("The content of this message is not available."));
         const QString reason = differences.front().actual.value_or(QString());
         return pane->setNotice(m_mask ? maskedError(reason) : reason);
@@ -291,27 +285,6 @@ void ResultComparison::showPart(ContentPane *pane, const QString &title, const T
     content.dataType = dataTypeOfPart(part, m_setup.channel);
     content.content = Content{results[part], content.dataType ? content.dataType->name : QString()};
     pane->setContent(content, m_mask);
-}
-
-void ResultComparison::markDifferences()
-{
-    const auto ticket = m_marksRequest.start();
-    const ContentText *first = m_panes[0]->text();
-    const ContentText *second = m_panes[1]->text();
-    if (m_message.differences.empty() || first->content().text.isEmpty()
-        || second->content().text.isEmpty())
-        return;
-
-    runInlineOrAsync(
-        this, first->content().text.size() + second->content().text.size(),
-        [texts = std::array{first->content(), second->content()},
-         formats = std::array{first->format(), second->format()}] {
-            return changedRanges(texts, formats);
-        },
-        ticket.guard([this](const std::array<ChangedRanges, 2> &changed) {
-            for (const size_t side : {0u, 1u})
-                m_panes[side]->text()->setDifferences(changed[side].ranges);
-        }));
 }
 
 // A check does not record which step sets a field, so the edited channel runs once more.

@@ -8,12 +8,11 @@
 
 #include <QWidget>
 
-#include <array>
-
 class QTreeWidget;
 
 namespace millrace::ui {
 
+class ComparedPanes;
 class ContentPane;
 class PaneHeader;
 class PatientMask;
@@ -52,7 +51,6 @@ private:
     void showCurrent();
     void showPart(ContentPane *pane, const QString &title, const TestResults &results,
                   const QString &part);
-    void markDifferences();
     void findAuthors();
     void showAuthors(const PreviewResult &replay);
 
@@ -61,12 +59,10 @@ private:
     PreviewSetup m_setup;
     MessageEffect m_effect;
     std::shared_ptr<const PatientMask> m_mask; ///< Null while Mask is off.
-    std::array<ContentPane *, 2> m_panes{};
+    ComparedPanes *m_panes;
     PaneHeader *m_header;
     QTreeWidget *m_table;
     QFuture<Result<PreviewResult>> m_replay;
-    // These identify stale background results.
-    LatestRequest m_marksRequest;
     LatestRequest m_authorsRequest;
 };
 

@@ -7,14 +7,14 @@
 
 namespace millrace::ui {
 
-/// A slider with a few stops at given positions, so that they line up with table columns. Values,
+/// Chooses the storage mode. Its stops line up with the columns of the table below it. Values,
 /// keys and accessibility are those of QSlider. No operation fails. UI thread only.
-class StopSlider : public QSlider
+class StorageSlider : public QSlider
 {
     Q_OBJECT
 
 public:
-    StopSlider(int stops, QWidget *parent = nullptr);
+    StorageSlider(int stops, QWidget *parent = nullptr);
 
     /// Sets the x coordinates of the stops. Pass one per stop, in ascending order.
     void setStopPositions(const std::vector<int> &x);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/editor/channel/stop_slider.h"
+#include "ui/editor/channel/storage_slider.h"
 
 #include "ui/common/theme/focus.h"
 #include "ui/common/theme/fonts.h"
@@ -13,7 +13,7 @@
 
 namespace millrace::ui {
 
-StopSlider::StopSlider(int stops, QWidget *parent)
+StorageSlider::StorageSlider(int stops, QWidget *parent)
     : QSlider(Qt::Horizontal, parent), m_positions(size_t(stops), 0)
 {
     setRange(0, stops - 1);
@@ -23,7 +23,7 @@ StopSlider::StopSlider(int stops, QWidget *parent)
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
 }
 
-void StopSlider::setStopPositions(const std::vector<int> &x)
+void StorageSlider::setStopPositions(const std::vector<int> &x)
 {
     if (x == m_positions)
         return;
@@ -31,12 +31,12 @@ void StopSlider::setStopPositions(const std::vector<int> &x)
     update();
 }
 
-QSize StopSlider::sizeHint() const
+QSize StorageSlider::sizeHint() const
 {
     return {scaled(320, this), scaled(28, this)};
 }
 
-int StopSlider::nearestStop(int x) const
+int StorageSlider::nearestStop(int x) const
 {
     int nearest = 0;
     for (int stop = 1; stop <= maximum(); ++stop) {
@@ -46,7 +46,7 @@ int StopSlider::nearestStop(int x) const
     return nearest;
 }
 
-void StopSlider::mousePressEvent(QMouseEvent *event)
+void StorageSlider::mousePressEvent(QMouseEvent *event)
 {
     if (event->button() != Qt::LeftButton)
         return;
@@ -54,18 +54,18 @@ void StopSlider::mousePressEvent(QMouseEvent *event)
     setValue(nearestStop(int(event->position().x())));
 }
 
-void StopSlider::mouseMoveEvent(QMouseEvent *event)
+void StorageSlider::mouseMoveEvent(QMouseEvent *event)
 {
     if (isSliderDown())
         setValue(nearestStop(int(event->position().x())));
 }
 
-void StopSlider::mouseReleaseEvent(QMouseEvent *)
+void StorageSlider::mouseReleaseEvent(QMouseEvent *)
 {
     setSliderDown(false);
 }
 
-void StopSlider::paintEvent(QPaintEvent *)
+void StorageSlider::paintEvent(QPaintEvent *)
 {
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
@@ -93,4 +93,4 @@ void StopSlider::paintEvent(QPaintEvent *)
 
 } // namespace millrace::ui
 
-#include "moc_stop_slider.cpp"
+#include "moc_storage_slider.cpp"
