@@ -390,7 +390,31 @@ void HistoryAggregator::compare(const ReplayedMessage &stored, const ReplayedMes
     } else {
         countDirection(message, message, rerun.message, differences);
     }
+    noteChangedOutput(message, differences);
     count(message.messageId, differences);
+}
+
+void HistoryAggregator::noteChangedOutput(const Message &stored, const Differences &differences)
+{
+    static const QStringList outputs{u"status"_s, u"encoded"_s, u"sent"_s, u"settings"_s};
+    std::set<MetaDataId> changed;
+    for (const TestDifference &each : differences.list) {
+        if (!each.isIgnored && outputs.contains(each.part.section(u'/', 1, 1)))
+            changed.insert(connectorOfPart(each.part));
+    }
+
+    const bool isCopy = stored.originalId && !stored.importId;
+    const bool hasLeftSource = stored.connectorMessages.size() > 1;
+    for (const ConnectorConfig &destination : m_channel.destinations) {
+        const MetaDataId id = destination.metaDataId;
+        if (isCopy && hasLeftSource && !connectorAt(stored, id))
+            continue; // It was resent only to other destinations.
+        std::vector<MessageId> &ids = m_report.outputChanged[id];
+        if (isCopy)
+            std::erase(ids, *stored.originalId);
+        if (changed.contains(id))
+            ids.push_back(stored.messageId);
+    }
 }
 
 HistoryAggregator::Differences HistoryAggregator::compareWithStored(

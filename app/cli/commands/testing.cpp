@@ -13,9 +13,11 @@
 #include "engine/model/testing/replay_verdict.h"
 
 #include <QFileInfo>
+#include <QJsonArray>
 #include <QSaveFile>
 
 #include <limits>
+#include <set>
 #include <thread>
 
 namespace millrace::commands {
@@ -271,6 +273,42 @@ QString historyText(const HistoryCheckReport &report, const ReplayVerdict &verdi
     return lines.join(u'\n');
 }
 
+QJsonObject historyJson(const HistoryCheckReport &report, const ReplayVerdict &verdict)
+{
+    QJsonArray differences;
+    for (const HistoryDifference &group : report.differences) {
+        differences << QJsonObject{{u"field"_s, group.field},
+                                   {u"count"_s, group.count},
+                                   {u"ignored"_s, group.isIgnored},
+                                   {u"parts"_s, QJsonArray::fromStringList(group.parts)}};
+    }
+
+    const auto arrayOf = [](const auto &ids) {
+        QJsonArray array;
+        for (const MessageId id : ids)
+            array << id;
+        return array;
+    };
+    std::set<MessageId> all;
+    QJsonObject byDestination;
+    for (const auto &[destination, ids] : report.outputChanged) {
+        all.insert(ids.begin(), ids.end());
+        byDestination[QString::number(destination)] = arrayOf(ids);
+    }
+
+    qint64 unchecked = 0;
+    for (const UncheckedMessages &each : report.unchecked)
+        unchecked += each.count;
+    return {{u"verdict"_s, verdict.title().toLower().replace(u' ', u'-')},
+            {u"notes"_s, QJsonArray::fromStringList(verdict.notes)},
+            {u"checked"_s, report.checked},
+            {u"unchecked"_s, unchecked},
+            {u"changed"_s, report.changed},
+            {u"differences"_s, differences},
+            {u"outputChanged"_s, arrayOf(all)},
+            {u"outputChangedByDestination"_s, byDestination}};
+}
+
 ExitCode runTestsOnce(const CommandLine &line, EngineAccess &engine, SideEffects allowed)
 {
     std::vector<ChannelOutcomes> all;
@@ -448,7 +486,10 @@ Result<ExitCode> checkHistory(const CommandLine &line, EngineAccess &engine)
     if (!report->obstacle.text.isEmpty())
         return failed({ErrorCode::Invalid, report->obstacle.text});
     const ReplayVerdict verdict = verdictOn(*report, *channel);
-    printText(historyText(*report, verdict));
+    if (line.has(u"--json"_s))
+        printJson(historyJson(*report, verdict));
+    else
+        printText(historyText(*report, verdict));
     if (report->checked == 0)
         return failed({ErrorCode::NotFound,
                        report->unchecked.empty()
@@ -514,6 +555,7 @@ void addTestingCommands(CommandList &list)
         .option("--calls", "FILE", "Replay these recorded calls before the saved ones")
         .flag("--record-calls", recordCallsHelp)
         .flag("--reach-site", reachSiteHelp)
+        .flag("--json", "Print JSON, with the ID of each message whose output differs")
         .ignoreFiles()
         .example("check-history --channel-file adt.xml --last 200 --ignore MSH-7");
 }

@@ -232,6 +232,9 @@ struct HistoryCheckReport
     /// reads, and those of the messages that were not reproduced.
     std::vector<MissingKey> missingKeys = {};
     std::vector<ScriptPosition> scriptsNotRun = {}; ///< For at least one of the messages.
+    /// By destination, all messages for which it would get something else. A message that was
+    /// resent there is represented by its copy.
+    std::map<MetaDataId, std::vector<MessageId>> outputChanged = {};
 };
 
 } // namespace millrace

@@ -614,7 +614,7 @@ STRUCT(UncheckedEdit, place, reason);
 STRUCT(HistoryCheckReport, obstacle, checked, changed, statusesOnly, differences, unchecked,
        recording, failures, oieDifferences, effect, repaired, newlyFailing, otherOutput,
        notReproduced, succeeded, uncomparedFailures, uncomparedWrites, uncheckedEdits, missingKeys,
-       scriptsNotRun);
+       scriptsNotRun, outputChanged);
 STRUCT(HistoryCheckRequest, setup, count, ignored, extent);
 STRUCT(SampleProblem, kind, position, text, cause, code);
 STRUCT(SampleInput, kind, test, message, replies);
