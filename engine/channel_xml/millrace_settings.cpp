@@ -14,19 +14,18 @@ constexpr char lookupEntryName[] = "Millrace lookup tables";
 constexpr char prunerPrefix[] = "pruner.";
 
 // A value that was understood is written back unchanged.
-bool wereAllRead(const PropertyTree &properties, const MillraceSettings &settings,
+bool wereAllRead(const std::map<QString, QString> &values, const MillraceSettings &settings,
                  QStringList &warnings)
 {
     const PropertyTree written = writeMillraceSettings(settings);
     std::map<QByteArray, QByteArray> understood;
     for (const PropertyTree &property : written.find("entry/properties")->children)
         understood.emplace(property.attribute("name"), property.text);
-    for (const PropertyTree &property : properties.children) {
-        const QString name = QString::fromUtf8(property.attribute("name"));
-        const auto found = understood.find(property.attribute("name"));
+    for (const auto &[name, value] : values) {
+        const auto found = understood.find(name.toUtf8());
         if (found == understood.end()) {
             warnings << u"The unknown workspace setting %1 was skipped"_s.arg(name);
-        } else if (found->second != property.text) {
+        } else if (found->second != value.toUtf8()) {
             warnings << u"The workspace settings were skipped, because %1 is invalid"_s.arg(name);
             return false;
         }
@@ -46,11 +45,13 @@ std::optional<MillraceSettings> readMillraceSettings(const PropertyTree &pluginP
         for (const PropertyTree &property : plugin.children[1].children)
             values.emplace(QString::fromUtf8(property.attribute("name")),
                            QString::fromUtf8(property.text));
+        values = upgradedSettings(std::move(values));
         const auto pruner = [&values](const char *name) {
-            return values[QLatin1String(prunerPrefix) + QLatin1String(name)];
+            const auto found = values.find(QLatin1String(prunerPrefix) + QLatin1String(name));
+            return found == values.end() ? QString() : found->second;
         };
         MillraceSettings settings;
-        settings.workspace = settingsFrom(upgradedSettings(values));
+        settings.workspace = settingsFrom(values);
         settings.pruner.enabled = pruner("enabled") == QLatin1String("true");
         if (const QString schedule = pruner("schedule"); !schedule.isEmpty())
             settings.pruner.schedule = schedule;
@@ -60,7 +61,7 @@ std::optional<MillraceSettings> readMillraceSettings(const PropertyTree &pluginP
         settings.pruner.archiveFolder = pruner("archiveFolder");
         if (const QString days = pruner("eventDays"); !days.isEmpty())
             settings.pruner.eventDays = days.toInt();
-        if (!wereAllRead(plugin.children[1], settings, warnings))
+        if (!wereAllRead(values, settings, warnings))
             return std::nullopt;
         return settings;
     }
