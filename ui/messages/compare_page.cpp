@@ -7,7 +7,7 @@
 #include "ui/common/core/message_text.h"
 #include "ui/common/theme/fonts.h"
 #include "ui/common/theme/status_chip.h"
-#include "ui/common/viewer/compared_panes.h"
+#include "ui/common/viewer/before_after_panes.h"
 #include "ui/common/viewer/content_pane.h"
 #include "ui/common/viewer/name_value_tree.h"
 #include "ui/common/viewer/text/named_fields.h"
@@ -164,8 +164,8 @@ QWidget *ComparePage::buildBody()
         m_differences->header()->resizeSection(column, scaled(width, this));
     connect(m_differences, &QTreeWidget::currentItemChanged, this, &ComparePage::showDifference);
 
-    m_panes = new ComparedPanes;
-    connect(m_panes, &ComparedPanes::compared, this, &ComparePage::nameDifferences);
+    m_panes = new BeforeAfterPanes;
+    connect(m_panes, &BeforeAfterPanes::compared, this, &ComparePage::nameDifferences);
     for (const size_t at : {0u, 1u}) {
         Side &side = m_sides[at];
         side.pane = m_panes->pane(at);

@@ -14,7 +14,7 @@ class QTreeWidget;
 namespace millrace::ui {
 
 class ChannelList;
-class ComparedPanes;
+class BeforeAfterPanes;
 class ContentPane;
 
 /// Returns the target that compares two messages.
@@ -64,7 +64,7 @@ private:
     const ChannelList &m_channels;
     std::array<Side, 2> m_sides;
     std::vector<StageComparison> m_stages;
-    ComparedPanes *m_panes = nullptr;
+    BeforeAfterPanes *m_panes = nullptr;
     StageKey m_stage;
     QTreeWidget *m_stageList = nullptr;
     QTreeWidget *m_differences = nullptr;

@@ -39,7 +39,7 @@ millrace_add_module(millrace_ui_viewer AUTOMOC COLD
         millrace_ui_viewer_content
     SOURCES
         changes/changes_page.cpp
-        compared_panes.cpp
+        before_after_panes.cpp
         content_editor.cpp
         content_header.cpp
         content_highlighter.cpp

@@ -5,7 +5,7 @@
 #include "engine/base/when_ready.h"
 #include "engine/model/message/earlier_runs.h"
 #include "ui/common/theme/fonts.h"
-#include "ui/common/viewer/compared_panes.h"
+#include "ui/common/viewer/before_after_panes.h"
 #include "ui/common/viewer/content_pane.h"
 #include "ui/common/viewer/patient_mask.h"
 #include "ui/common/widgets/link_button.h"
@@ -18,7 +18,7 @@
 namespace millrace::ui {
 
 PreviewComparison::PreviewComparison(MessageService &service, QWidget *parent)
-    : QWidget(parent), m_service(service), m_choice(new QComboBox), m_panes(new ComparedPanes)
+    : QWidget(parent), m_service(service), m_choice(new QComboBox), m_panes(new BeforeAfterPanes)
 {
     setObjectName(u"previewComparison"_s);
     m_choice->setObjectName(u"comparedExample"_s);

@@ -15,7 +15,7 @@ class MessageService;
 
 namespace millrace::ui {
 
-class ComparedPanes;
+class BeforeAfterPanes;
 
 /// Shows the stored content of a failure beside what a preview of Process again has made of it, and
 /// marks the fields that differ. A message that cannot be loaded is reported in its pane. UI thread
@@ -47,7 +47,7 @@ private:
     MessageService &m_service;
     std::vector<Example> m_examples;
     QComboBox *m_choice;
-    ComparedPanes *m_panes; ///< The stored content, and the previewed one.
+    BeforeAfterPanes *m_panes; ///< The stored content, and the previewed one.
     LatestRequest m_latest;
 };
 

@@ -4,8 +4,8 @@
 #include "ui/common/core/inline_or_async.h"
 #include "ui/common/core/message_text.h"
 #include "ui/common/theme/fonts.h"
+#include "ui/common/viewer/before_after_panes.h"
 #include "ui/common/viewer/changes/message_changes.h"
-#include "ui/common/viewer/compared_panes.h"
 #include "ui/common/viewer/content_pane.h"
 #include "ui/common/viewer/patient_mask.h"
 #include "ui/common/widgets/cell_delegates.h"
@@ -97,7 +97,7 @@ std::optional<DataTypeConfig> dataTypeOfPart(const QString &part, const ChannelC
 } // namespace
 
 ResultComparison::ResultComparison(QWidget *parent)
-    : QWidget(parent), m_panes(new ComparedPanes), m_header(new PaneHeader(tr("Results"))),
+    : QWidget(parent), m_panes(new BeforeAfterPanes), m_header(new PaneHeader(tr("Results"))),
       m_table(new QTreeWidget)
 {
     setObjectName(u"resultComparison"_s);
@@ -259,8 +259,8 @@ void ResultComparison::showCurrent()
         showPart(m_panes->pane(0), before, m_message.before, part);
         showPart(m_panes->pane(1), after, m_message.after, part);
     }
-    m_panes->compare(m_message.differences.empty() ? ComparedPanes::Marks::None
-                                                   : ComparedPanes::Marks::Differences);
+    m_panes->compare(m_message.differences.empty() ? BeforeAfterPanes::Marks::None
+                                                   : BeforeAfterPanes::Marks::Differences);
     Q_EMIT currentDifferenceChanged();
 }
 

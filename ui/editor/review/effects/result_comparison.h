@@ -12,7 +12,7 @@ class QTreeWidget;
 
 namespace millrace::ui {
 
-class ComparedPanes;
+class BeforeAfterPanes;
 class ContentPane;
 class PaneHeader;
 class PatientMask;
@@ -59,7 +59,7 @@ private:
     PreviewSetup m_setup;
     MessageEffect m_effect;
     std::shared_ptr<const PatientMask> m_mask; ///< Null while Mask is off.
-    ComparedPanes *m_panes;
+    BeforeAfterPanes *m_panes;
     PaneHeader *m_header;
     QTreeWidget *m_table;
     QFuture<Result<PreviewResult>> m_replay;

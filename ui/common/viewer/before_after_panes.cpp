@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/common/viewer/compared_panes.h"
+#include "ui/common/viewer/before_after_panes.h"
 
 #include "ui/common/core/inline_or_async.h"
 #include "ui/common/viewer/content_pane.h"
 
 namespace millrace::ui {
 
-ComparedPanes::ComparedPanes(QWidget *parent) : QSplitter(parent)
+BeforeAfterPanes::BeforeAfterPanes(QWidget *parent) : QSplitter(parent)
 {
     setChildrenCollapsible(false);
     for (ContentPane *&pane : m_panes) {
@@ -18,7 +18,7 @@ ComparedPanes::ComparedPanes(QWidget *parent) : QSplitter(parent)
     setSizes({10000, 10000});
 }
 
-void ComparedPanes::compare(Marks marks)
+void BeforeAfterPanes::compare(Marks marks)
 {
     m_marks = marks;
     m_changes = {};
@@ -41,7 +41,7 @@ void ComparedPanes::compare(Marks marks)
         }));
 }
 
-void ComparedPanes::setNotice(const QString &notice)
+void BeforeAfterPanes::setNotice(const QString &notice)
 {
     m_latest.discard();
     m_changes = {};
@@ -51,4 +51,4 @@ void ComparedPanes::setNotice(const QString &notice)
 
 } // namespace millrace::ui
 
-#include "moc_compared_panes.cpp"
+#include "moc_before_after_panes.cpp"

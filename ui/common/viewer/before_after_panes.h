@@ -14,14 +14,14 @@ class ContentPane;
 
 /// Two panes side by side, such as before and after, in which the fields that differ are marked.
 /// Large content is compared in the background. No operation can fail. UI thread only.
-class ComparedPanes : public QSplitter
+class BeforeAfterPanes : public QSplitter
 {
     Q_OBJECT
 
 public:
     enum class Marks { Differences, None };
 
-    explicit ComparedPanes(QWidget *parent = nullptr);
+    explicit BeforeAfterPanes(QWidget *parent = nullptr);
 
     /// Returns the left pane for 0, and the right one for 1.
     ContentPane *pane(size_t side) const { return m_panes.at(side); }
