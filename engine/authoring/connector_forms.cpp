@@ -2,8 +2,10 @@
 #include "engine/authoring/connector_forms.h"
 
 #include "engine/authoring/connector_types.h"
+#include "engine/channel/spi/streamed_attachments.h"
 #include "engine/connectors/tls_properties.h"
 #include "engine/model/config/retry_settings.h"
+#include "engine/model/config/storage_settings.h"
 #include "engine/model/settings/connector_content.h"
 #include "engine/model/settings/property_values.h"
 
@@ -205,6 +207,12 @@ ValueMap sampleSourceMap(const ConnectorConfig &source)
     const ConnectorTypeInfo *type = findConnectorType(connectorTypes(), source.transportName,
                                                       ConnectorMode::Source);
     return type && type->sampleSourceMap ? type->sampleSourceMap(source.properties) : ValueMap();
+}
+
+bool cannotStreamIn(const ChannelConfig &channel, StorageMode mode)
+{
+    return channel.source.properties.flag(streamingKey, false)
+        && !StorageSettings::forMode(mode).storeAttachments;
 }
 
 bool reportsFileNames(const QString &transportName)

@@ -41,6 +41,10 @@ void updateDependentSettings(const ConnectorTypeInfo &type, const QByteArray &ed
 /// Returns how the test sender reaches a source of this type, or nothing if it cannot.
 std::optional<TestProtocol> testProtocolFor(const QString &transportName);
 
+/// Returns whether the channel's source streams its input as attachments, which `mode` would not
+/// store.
+bool cannotStreamIn(const ChannelConfig &channel, StorageMode mode);
+
 /// Returns whether a source puts the name of each file that it reads into the source map.
 bool reportsFileNames(const QString &transportName);
 

@@ -77,18 +77,18 @@ std::vector<Story> stories()
     const QString escaped = u"${XmlUtil.encode($message.encodedData)}"_s;
 
     const Connector channelReader{u"Channel Reader"_s};
-    const Connector leavingReader = with({u"File Reader"_s, {{"host", u"@IN@"_s}}}, often);
-    const Connector movingReader = with(leavingReader, {{"afterProcessingAction", u"Move"_s}});
-    const Connector fileReader = with(movingReader, {{"moveToDirectory", u"@IN@/done"_s}});
+    const Connector fileReader = with({u"File Reader"_s, {{"host", u"@IN@"_s}}}, often);
+    const Connector leavingReader = with(fileReader, {{"afterProcessingAction", u"None"_s}});
+    const Connector movingReader = with(fileReader, {{"moveToDirectory", u"@IN@"_s}});
     const Connector pdfReader = with(fileReader, {{"binary", u"on"_s}});
-    const Connector repeatingRows = with(
+    const Connector unmarkedRows = with(
         {u"Database Reader"_s,
          {{"url", u"jdbc:sqlite:@DB@"_s},
           {"select", u"SELECT id, name FROM inbox WHERE done = 0"_s}}},
         often);
-    const Connector rowReader = with(repeatingRows,
-                                     {{"updateMode", u"After each message"_s},
-                                      {"update", u"UPDATE inbox SET done = 1 WHERE id = ${id}"_s}});
+    const Connector repeatingRows = with(unmarkedRows, {{"updateMode", u"Never"_s}});
+    const Connector rowReader = with(unmarkedRows,
+                                     {{"update", u"UPDATE inbox SET done = 1 WHERE id = ${id}"_s}});
     const Connector scriptReader = with(
         {u"JavaScript Reader"_s,
          {{"script",
@@ -96,8 +96,7 @@ std::vector<Story> stories()
            "var text = FileUtil.read('@IN@/next'); file['delete'](); return text;"_s}}},
         often);
 
-    const Connector fileWriter{
-        u"File Writer"_s, {{"host", u"@OUT@"_s}, {"outputPattern", u"${message.messageId}"_s}}};
+    const Connector fileWriter{u"File Writer"_s, {{"host", u"@OUT@"_s}}};
     const Connector httpSender{u"HTTP Sender"_s, {{"host", u"http://127.0.0.1:@HTTP@/"_s}}};
     const Connector tcpSender{u"TCP Sender"_s, {{"remotePort", u"@MLLP@"_s}}};
     const Connector dicomSender{u"DICOM Sender"_s, {{"port", u"@PORT@"_s}}};
@@ -114,10 +113,9 @@ std::vector<Story> stories()
         {{"script",
           u"FileUtil.write('@OUT@/' + connectorMessage.getMessageId(), false, "
           "connectorMessage.getEncodedData());"_s}}};
-    const Connector documentWriter{u"Document Writer"_s,
-                                   {{"host", u"@OUT@"_s},
-                                    {"outputPattern", u"${message.messageId}"_s},
-                                    {"template", u"<html><body>%1</body></html>"_s.arg(escaped)}}};
+    const Connector documentWriter{
+        u"Document Writer"_s,
+        {{"host", u"@OUT@"_s}, {"template", u"<html><body>%1</body></html>"_s.arg(escaped)}}};
     const Connector soapSender{u"Web Service Sender"_s,
                                {{"wsdlUrl", u"http://127.0.0.1:@PORT@/services/Mirth?wsdl"_s},
                                 {"action.get-operations", {}},
@@ -126,7 +124,7 @@ std::vector<Story> stories()
     const Connector kafkaListener{
         u"Kafka Listener"_s,
         {{"servers", u"@KAFKA@"_s}, {"topics", u"adt"_s}, {"groupId", u"ward"_s}}};
-    const Entries queued{{"destinationConnectorProperties/queueEnabled", u"always"_s}};
+    const Entries unqueued{{"destinationConnectorProperties/queueEnabled", u"never"_s}};
     // Choosing a topic also makes the subscription durable.
     const Connector subscriber{
         u"JMS Listener"_s,
@@ -171,8 +169,11 @@ std::vector<Story> stories()
         {"HL7 over Kafka",
          Hl7,
          {{channelReader, {u"Kafka Sender"_s, {{"servers", u"@KAFKA@"_s}, {"topic", u"adt"_s}}}},
-          {kafkaListener, with(fileWriter, queued)}}},
-        {"Kafka without a queue", Hl7, {{kafkaListener, fileWriter}}, u"kafka-order"_s},
+          {kafkaListener, fileWriter}}},
+        {"Kafka without a queue",
+         Hl7,
+         {{kafkaListener, with(fileWriter, unqueued)}},
+         u"kafka-order"_s},
         {"HL7 as a published document",
          Hl7,
          {{channelReader, {u"Document Publisher"_s, {{"documentType", u"order"_s}}}},

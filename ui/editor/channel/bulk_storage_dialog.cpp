@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/editor/channel/bulk_storage_dialog.h"
 
+#include "engine/authoring/connector_forms.h"
 #include "engine/authoring/documents.h"
 #include "engine/base/when_ready.h"
 #include "ui/common/document/channel_documents.h"
@@ -121,6 +122,8 @@ Result<ChannelConfig> BulkStorageDialog::changed(const ChannelConfig &channel) c
     ASSIGN_OR_RETURN(ChannelConfig result, authoring::readChannel(document));
     if (m_mode->currentIndex() > 0 && StorageTableModel::conflictCount(result) > 0)
         return Error{ErrorCode::Invalid, tr("It has a queue that this mode does not allow.")};
+    if (m_mode->currentIndex() > 0 && authoring::cannotStreamIn(result, result.storageMode))
+        return Error{ErrorCode::Invalid, tr("It streams files, which this mode does not store.")};
     return result;
 }
 

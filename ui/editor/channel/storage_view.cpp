@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/editor/channel/storage_view.h"
 
+#include "engine/authoring/connector_forms.h"
 #include "engine/base/check.h"
 #include "engine/base/literals.h"
 #include "ui/common/core/message_text.h"
@@ -379,6 +380,16 @@ QLayout *StorageView::makeEncryptionRow()
 
 void StorageView::setMode(StorageMode mode)
 {
+    // Unlike a queue, streaming cannot be turned off for the user, because the messages would
+    // change.
+    if (authoring::cannotStreamIn(m_document.channel(), mode)) {
+        syncWithDocument();
+        m_bar->show(
+            MessageBar::Kind::Warning, tr("The storage mode was not changed."),
+            tr("The source streams its files as attachments, which this mode does not store."));
+        return;
+    }
+
     const auto done = m_document.edit(
         tr("Change message storage to %1").arg(StorageTableModel::modeTitle(mode)),
         [mode](PropertyTree &document) {
