@@ -27,7 +27,7 @@ QByteArray writeExport(const PropertyTree &document)
     for (const QByteArray &name : lists)
         xml.replace(QByteArray("></" + name + '>'), QByteArray("/>"));
 
-    // The editor of version 1.4 has written these empty, which makes OIE read no column at all.
+    // If one of these is present but empty, OIE reads no column at all.
     for (const char *empty : {"<columnWidths></columnWidths>", "<columnNames></columnNames>"}) {
         for (qsizetype at; (at = xml.indexOf(empty)) >= 0;) {
             const qsizetype lineBreak = xml.lastIndexOf('\n', at);

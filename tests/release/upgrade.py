@@ -184,10 +184,16 @@ def upgrade_repairs(box, interrupt=lambda: None):
     use(box, new)
     interrupt()
     box.serve(box.channel("direct", destination=http_sender(peer)))
-    expect(state(), before)
+    after = state()
+    expect(after[:3], before[:3])
     assert "repairedConnectors" not in box.output("messages", "--channel", "direct")
     peer.received = []
-    box.run("reprocess", "--resume", paused, "--process-again")
+    if way:
+        expect(after[3], before[3])
+        box.run("reprocess", "--resume", paused)
+    else:  # The job does not say how it is to go on.
+        assert f"Job {paused} has been ended" in box.output("events")
+        box.run("reprocess", "--channel", "direct", "--all", "--process-again")
     expect((b"".join(peer.received), len(failures(box))), (b"befgh", 1))
 
 

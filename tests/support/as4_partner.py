@@ -27,7 +27,7 @@ SPLIT = {
 }
 
 
-def rsa_certificate(folder, name):
+def rsa_certificate(folder, name, days=365):
     """Returns a new self-signed Certificate for signing, encryption and TLS on 127.0.0.1."""
     made = Certificate(folder, name)
     openssl(
@@ -39,7 +39,7 @@ def rsa_certificate(folder, name):
         "-subj",
         "/CN=" + name,
         "-days",
-        "365",
+        str(days),
         "-addext",
         "subjectAltName=IP:127.0.0.1",
         "-keyout",
@@ -69,13 +69,13 @@ def sha256(path):
 class Partner:
     """`name` is its party ID and the alias of its certificate. Its AS4 Listener is in the channel "in"."""
 
-    def __init__(self, box, name, tls=False):
+    def __init__(self, box, name, tls=False, certificate=None):
         self.box, self.name, self.tls, self.port = box, name, tls, reserve_port()
         self.url = f"{'https' if tls else 'http'}://127.0.0.1:{self.port}/as4"
         self.outbox, self.inbox = box.folder / "outbox", box.folder / "inbox"
         self.outbox.mkdir()
         self.inbox.mkdir()
-        self.certificate = party_certificate(name)
+        self.certificate = certificate or party_certificate(name)
         self.certificate.install(box.options.millrace, box.data)
 
     @classmethod

@@ -167,7 +167,7 @@ RowIdentity RowIdentity::attachment(const ChannelId &channel, MessageId message,
 
 RowIdentity RowIdentity::wordList(const ChannelId &channel, qint64 block)
 {
-    // Version 1.4 had other words, and no number here. So neither version uses the other's lists.
+    // Raise this when the words change. A list of another format is then not used, but rebuilt.
     constexpr qint64 format = 2;
     return RowIdentity('W', {channel}, {block, format});
 }

@@ -233,7 +233,7 @@ FolderItem MillraceLayout::normalized(FolderItemKind, FolderItem item) const
     return {withoutStepNumbers(std::move(item.document)), item.tests};
 }
 
-// These are the files that Millrace 1.0 wrote, whose steps had numbers.
+// Unlike the files, this has the numbers of the steps. Its digest is stored, so it must not change.
 FileSet MillraceLayout::digestedForm(FolderItemKind kind, const FolderItem &item) const
 {
     return splitItem(kind, item, {});

@@ -156,6 +156,7 @@ private Q_SLOTS:
     void completes_data();
     void completes();
     void savedSearchesAreKept();
+    void savedSearchesOfVersion16AreRead();
 };
 
 void tst_MessageFilter::asks_data()
@@ -648,6 +649,23 @@ void tst_MessageFilter::savedSearchesAreKept()
         QVERIFY(!stored.contains(u"Sampleson") && !stored.contains(u"status:E"));
     }
     QSettings().clear();
+}
+
+// saveSearch() of version 1.6.0 has written the file.
+void tst_MessageFilter::savedSearchesOfVersion16AreRead()
+{
+    QCoreApplication::setOrganizationName(u"millrace-test"_s);
+    QCoreApplication::setApplicationName(u"tst_message_filter"_s);
+    const auto clear = qScopeGuard([] { QSettings().clear(); });
+    const QSettings saved(
+        QStringLiteral(MILLRACE_TEST_DATA "/ui/common/message_filter/data/searches_1_6.conf"),
+        QSettings::IniFormat);
+    for (const QString &name : saved.allKeys())
+        QSettings().setValue(name, saved.value(name));
+
+    QCOMPARE(savedSearches(*SecretKey::fromText(QByteArray(64, '7')), u"lab"_s),
+             (std::vector<SavedSearch>{{u"Failed today"_s, u"has:failure after:today"_s},
+                                       {u"Müller"_s, u"patient:Müller PID-8=F"_s}}));
 }
 
 MILLRACE_TEST(tst_MessageFilter)
