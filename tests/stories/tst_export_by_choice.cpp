@@ -17,7 +17,6 @@
 #include <QDirIterator>
 #include <QFileDialog>
 #include <QLineEdit>
-#include <QTimer>
 
 namespace tst_export_by_choice {
 
@@ -44,13 +43,12 @@ private Q_SLOTS:
         plant();
         m_user = std::make_unique<SimulatedUser>(m_workspace->engine());
         m_user->window()->resize(askedSize({1280, 720}));
-        auto *whileModal = new QTimer(m_user->window());
-        connect(whileModal, &QTimer::timeout, this, &tst_ExportByChoice::answerFileDialog);
-        whileModal->start(0);
+        qApp->installEventFilter(this);
     }
 
     void cleanup()
     {
+        qApp->removeEventFilter(this);
         m_user.reset();
         m_workspace.reset();
     }
@@ -83,7 +81,9 @@ private Q_SLOTS:
         // The user asks for messages here, but not for their credentials.
         m_user->window()->navigateTo(targetForMessage(m_id, 1));
         QVERIFY(waitForIdle());
-        m_user->page()->findChild<QAction *>(u"messages.exportList"_s)->trigger();
+        auto *exportList = m_user->window()->findChild<QAction *>(u"messages.exportList"_s);
+        QVERIFY(exportList);
+        exportList->trigger();
         QVERIFY(waitForIdle());
         QCOMPARE(marksInFiles(), QStringList(QLatin1String(patient)));
     }
@@ -145,6 +145,7 @@ private Q_SLOTS:
         QVERIFY(waitForIdle());
         const auto hasMenu = [](const TemplateCommands *each) { return each->templateMenu(); };
         const auto sides = m_user->page()->findChildren<TemplateCommands *>();
+        QVERIFY(std::ranges::any_of(sides, hasMenu));
         TemplateCommands *outbound = *std::ranges::find_if(sides, hasMenu);
         for (const char *answer : {"deidentify", "keepPatientData"}) {
             Q_EMIT outbound->templateMenu()->messageChosen(1);
@@ -186,14 +187,22 @@ private:
         QVERIFY(await(services().messages.send(m_id, message)));
     }
 
-    void answerFileDialog()
+    bool eventFilter(QObject *receiver, QEvent *event) override
     {
-        auto *dialog = qobject_cast<QFileDialog *>(QApplication::activeModalWidget());
-        if (!dialog)
-            return;
+        auto *dialog = event->type() == QEvent::Show ? qobject_cast<QFileDialog *>(receiver)
+                                                     : nullptr;
+        if (dialog)
+            QMetaObject::invokeMethod(
+                dialog, [this, dialog] { answer(dialog); }, Qt::QueuedConnection);
+        return false;
+    }
+
+    void answer(QFileDialog *dialog)
+    {
         const bool wantsFolder = dialog->fileMode() == QFileDialog::Directory;
-        dialog->findChild<QLineEdit *>()->setText(
-            wantsFolder ? m_folder->path() : m_folder->filePath(QString::number(++m_filesChosen)));
+        dialog->findChild<QLineEdit *>(u"fileNameEdit"_s)
+            ->setText(wantsFolder ? m_folder->path()
+                                  : m_folder->filePath(QString::number(++m_filesChosen)));
         static_cast<QDialog *>(dialog)->accept();
     }
 

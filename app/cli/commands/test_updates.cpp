@@ -66,6 +66,19 @@ Result<Deidentified> deidentification(const CommandLine &line, const EngineServi
     return result;
 }
 
+Result<void> checkBeforeRealCalls(const CommandLine &line, const EngineServices &services,
+                                  const ChannelTest &test)
+{
+    RETURN_IF_ERROR(deidentification(line, services, test));
+    if (line.has(u"--deidentify"_s))
+        return {};
+    return Error{
+        ErrorCode::Invalid,
+        u"nothing was recorded, because the answers to calls may identify a patient, and a "
+        "test can end up in git\n  Add --deidentify to replace what is known from the "
+        "message, or --keep-patient-data to record everything as it is"_s};
+}
+
 Result<ChannelTest> deidentifiedTest(const CommandLine &line, const EngineServices &services,
                                      const ChannelTest &test)
 {
@@ -123,7 +136,7 @@ Result<ChannelTest> recordedTest(const CommandLine &line, const EngineServices &
     const bool isNewInput = line.has(u"--input"_s) && !line.has(u"--keep-patient-data"_s);
     if (isNewInput || line.has(u"--deidentify"_s)) {
         if (setup.recorded) { // The peers know only the real patient.
-            RETURN_IF_ERROR(deidentification(line, services, test)); // Refuses before any call.
+            RETURN_IF_ERROR(checkBeforeRealCalls(line, services, test));
             ASSIGN_OR_RETURN(const TestRecording real,
                              services.tests.recordTest(setup, test).result());
             test.calls = real.calls;

@@ -114,7 +114,7 @@ def an_export_with_secrets_needs_a_choice(box):
 @check
 def the_key_in_backups_is_chosen_once(box):
     def holds_key(*options):
-        folder = box.folder / f"backup{len(list(box.folder.iterdir()))}"
+        folder = box.folder / f"backup{len(list(box.folder.glob('backup*')))}"
         plain(box, "backup", folder, *options)
         return (folder / "millrace.key").exists()
 

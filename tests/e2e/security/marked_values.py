@@ -347,7 +347,8 @@ def use_plain_files(w, message, prying):
     w.leaks()
     w.seen |= {(kind, "the new folder") for kind, place in w.seen if place.startswith("repo/")}
     w.do("folder --keep channel:lab")  # Its request has a password.
-    w.do("test --channel lab --record One --record-calls --input", message)
+    w.do("test --channel lab --record Unasked --record-calls --input", message, code=1)
+    w.do("test --channel lab --record One --record-calls --deidentify --input", message)
     w.do("folder")
     assert list(w.folder.glob("repo/channels/lab/tests/*/calls.json")), "nothing was recorded"
     clone = shutil.copytree(w.folder / "repo", w.folder / "clone")
