@@ -178,11 +178,11 @@ Result<void> restoreStartsOfRuns(const ChannelRows &channel)
 
 } // namespace
 
-Result<void> convertToVersion13(SqlConnection &connection, const ContentCodec &codec)
+Result<void> convertToVersion13(const Upgrade &upgrade)
 {
-    ASSIGN_OR_RETURN(const auto channels, Schema::localChannelIds(connection));
+    ASSIGN_OR_RETURN(const auto channels, Schema::localChannelIds(upgrade.connection));
     for (const auto &[id, local] : channels) {
-        const ChannelRows channel{connection, codec, id, local, {}};
+        const ChannelRows channel{upgrade.connection, upgrade.codec, id, local, {}};
         RETURN_IF_ERROR(convertSourceMaps(channel));
         RETURN_IF_ERROR(restoreStartsOfRuns(channel));
     }

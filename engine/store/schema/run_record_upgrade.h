@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/db/sql_connection.h"
-#include "engine/store/content/content_codec.h"
+#include "engine/store/schema/upgrade.h"
 
 namespace millrace {
 
@@ -11,6 +10,6 @@ namespace millrace {
 ///
 /// Call it in a transaction, on the connection's thread. It reads every source map, and leaves
 /// damaged ones as they are. Fails with Io, Busy or Corrupt.
-Result<void> convertToVersion13(SqlConnection &connection, const ContentCodec &codec);
+Result<void> convertToVersion13(const Upgrade &upgrade);
 
 } // namespace millrace

@@ -76,7 +76,7 @@ CREATE TABLE IF NOT EXISTS d_msq@ (id BIGINT NOT NULL);
 INSERT INTO d_msq@ (id) SELECT 1 WHERE NOT EXISTS (SELECT 1 FROM d_msq@);
 )sql";
 
-// Separate from channelTables, which alterToVersion2() runs before these columns exist.
+// Separate from channelTables, which the migration to version 2 runs before these columns exist.
 constexpr const char *originIndex = R"sql(
 CREATE INDEX IF NOT EXISTS d_m@_origin ON d_m@ (origin_message_id, origin_channel_id) WHERE origin_message_id IS NOT NULL;
 )sql";
@@ -274,6 +274,8 @@ ALTER TABLE d_m@ ADD COLUMN origin_message_id BIGINT;
 ALTER TABLE d_m@ ADD COLUMN origin_metadata_id INT;
 )sql";
 
+constexpr const char *channelChanges7 = "ALTER TABLE d_mm@ ADD COLUMN resolved_by BIGINT;";
+
 // The changes from version 8 to version 9.
 constexpr const char *channelChanges9 = R"sql(
 ALTER TABLE d_mm@ ADD COLUMN send_result INT;
@@ -336,6 +338,41 @@ DROP TABLE former_position;
 const char *onlyOnPostgres(const char *sql, const SqlConnection &connection)
 {
     return connection.isSqlite() ? "" : sql;
+}
+
+struct TableChanges
+{
+    QByteArrayList workspace;
+    QByteArrayList eachChannel = {};
+};
+
+TableChanges tableChanges(int version, const SqlConnection &connection)
+{
+    const auto onPostgres = [&](const char *sql) { return onlyOnPostgres(sql, connection); };
+    switch (version) {
+    case 2: return {{eventTable, workspaceChanges2}, {channelChanges2, channelTables}};
+    case 3: return {{}, {channelChanges3, originIndex}};
+    case 4: return {{messagingTables}};
+    case 5: return {{as4Tables}};
+    case 6: return {{version6Tables}};
+    case 7: return {{version7Tables}, {channelChanges7, originalIndex, earlierRepairs}};
+    case 9: return {{}, {channelChanges9, repairIndex}};
+    case 10:
+        return {{pathTables, volumeTables, version7Tables, earlierTransfers},
+                {"DROP INDEX IF EXISTS d_mm@_failed;", failureIndex, earlierRoutes}};
+    case 11: return {{}, {importIndex}};
+    case 12:
+        return {{onPostgres(workspaceIdentities)},
+                {channelChanges12, queuePlaceIndex, onPostgres(channelIdentities)}};
+    case 14:
+        return {{connection.isSqlite() ? sqliteChanges14 : postgresChanges14,
+                 onPostgres(appendedTotals), openWorkIndexes},
+                {"DROP INDEX IF EXISTS d_mc@_warned;", problemIndexes}};
+    case 15:
+        return {{"DROP TABLE IF EXISTS indexed_channels;"}, {wordListTable, formerSearchIndex}};
+    case 17: return {{volumeResultTables}, {earlierResults}};
+    }
+    return {};
 }
 
 QByteArray withTypes(const char *sql, const SqlDialect &dialect)
@@ -466,144 +503,20 @@ Result<void> createWorkspaceTables(SqlConnection &connection, const QString &key
     return inserted ? Result<void>() : inserted.error();
 }
 
-Result<void> alterToVersion2(SqlConnection &connection, const QString &keyId)
+Result<void> alterTables(SqlConnection &connection, int version)
 {
-    ASSIGN_OR_RETURN(const auto channels, localChannelIds(connection));
-    const SqlDialect &dialect = connection.dialect();
-    QByteArray sql = withTypes(eventTable, dialect) + withTypes(workspaceChanges2, dialect);
-    for (const auto &[id, local] : channels) {
-        // channelTables adds the new tables and indexes.
-        for (const char *statements : {channelChanges2, channelTables})
-            sql += withTypes(statements, dialect).replace('@', QByteArray::number(local));
-    }
-    RETURN_IF_ERROR(connection.execute(sql));
-    const auto updated = connection.query(u"UPDATE schema_version SET key_id = ?"_s, {keyId});
-    return updated ? Result<void>() : updated.error();
-}
-
-Result<void> alterToVersion3(SqlConnection &connection)
-{
-    ASSIGN_OR_RETURN(const auto channels, localChannelIds(connection));
-    QByteArray sql;
-    for (const auto &[id, local] : channels)
-        sql +=
-            QByteArray(channelChanges3).append(originIndex).replace('@', QByteArray::number(local));
-    return connection.execute(sql);
-}
-
-Result<void> alterToVersion4(SqlConnection &connection)
-{
-    return connection.execute(withTypes(messagingTables, connection.dialect()));
-}
-
-Result<void> alterToVersion5(SqlConnection &connection)
-{
-    return connection.execute(withTypes(as4Tables, connection.dialect()));
-}
-
-Result<void> alterToVersion6(SqlConnection &connection)
-{
-    return connection.execute(withTypes(version6Tables, connection.dialect()));
-}
-
-Result<void> alterToVersion7(SqlConnection &connection)
-{
-    ASSIGN_OR_RETURN(const auto channels, localChannelIds(connection));
-    for (const auto &[id, local] : channels) {
-        RETURN_IF_ERROR(
-            connection.execute(QByteArray("ALTER TABLE d_mm@ ADD COLUMN resolved_by BIGINT;")
-                                   .append(originalIndex)
-                                   .append(earlierRepairs)
-                                   .replace('@', QByteArray::number(local))));
-    }
-    return connection.execute(withTypes(version7Tables, connection.dialect()));
-}
-
-Result<void> alterToVersion9(SqlConnection &connection)
-{
-    ASSIGN_OR_RETURN(const auto channels, localChannelIds(connection));
-    QByteArray sql;
-    for (const auto &[id, local] : channels)
-        sql +=
-            QByteArray(channelChanges9).append(repairIndex).replace('@', QByteArray::number(local));
-    return connection.execute(sql);
-}
-
-Result<void> alterToVersion10(SqlConnection &connection)
-{
-    ASSIGN_OR_RETURN(const auto channels, localChannelIds(connection));
-    QByteArray sql = withTypes(pathTables, connection.dialect())
-        + withTypes(volumeTables, connection.dialect())
-        + withTypes(version7Tables, connection.dialect()) + earlierTransfers;
-    for (const auto &[id, local] : channels) {
-        sql += QByteArray("DROP INDEX IF EXISTS d_mm@_failed;")
-                   .append(failureIndex)
-                   .append(earlierRoutes)
-                   .replace('@', QByteArray::number(local));
-    }
-    return connection.execute(sql);
-}
-
-Result<void> alterToVersion11(SqlConnection &connection)
-{
-    ASSIGN_OR_RETURN(const auto channels, localChannelIds(connection));
-    QByteArray sql;
-    for (const auto &[id, local] : channels)
-        sql += QByteArray(importIndex).replace('@', QByteArray::number(local));
-    return connection.execute(sql);
-}
-
-Result<void> alterToVersion12(SqlConnection &connection)
-{
-    ASSIGN_OR_RETURN(const auto channels, localChannelIds(connection));
-    QByteArray sql = onlyOnPostgres(workspaceIdentities, connection);
-    for (const auto &[id, local] : channels)
-        sql += QByteArray(channelChanges12)
-                   .append(queuePlaceIndex)
-                   .append(onlyOnPostgres(channelIdentities, connection))
-                   .replace('@', QByteArray::number(local));
-    return connection.execute(sql);
-}
-
-Result<void> alterToVersion14(SqlConnection &connection)
-{
-    QByteArray sql = connection.isSqlite() ? sqliteChanges14 : postgresChanges14;
-    sql += onlyOnPostgres(appendedTotals, connection);
-    sql += openWorkIndexes;
-
-    ASSIGN_OR_RETURN(const auto channels, localChannelIds(connection));
-    for (const auto &[id, local] : channels) {
-        sql += QByteArray("DROP INDEX IF EXISTS d_mc@_warned;")
-                   .append(problemIndexes)
-                   .replace('@', QByteArray::number(local));
-    }
-    return connection.execute(sql);
-}
-
-Result<void> alterToVersion15(SqlConnection &connection)
-{
-    QByteArray sql = "DROP TABLE IF EXISTS indexed_channels;";
-    ASSIGN_OR_RETURN(
-        QSqlQuery channels,
-        connection.query(
-            u"SELECT local_channel_id FROM d_channels UNION SELECT local_channel_id FROM removed_channels"_s));
-    while (channels.next()) {
-        sql += withTypes(wordListTable, connection.dialect())
-                   .append(formerSearchIndex)
-                   .replace('@', QByteArray::number(channels.value(0).toLongLong()));
-    }
+    const TableChanges changes = tableChanges(version, connection);
+    QByteArray sql = changes.workspace.join();
+    QString numbers = u"SELECT local_channel_id FROM d_channels"_s;
+    if (version == 15) // The former search index of a removed channel has patient data too.
+        numbers += u" UNION SELECT local_channel_id FROM removed_channels"_s;
+    ASSIGN_OR_RETURN(QSqlQuery channels, connection.query(numbers));
+    while (channels.next())
+        sql += changes.eachChannel.join().replace('@', channels.value(0).toByteArray());
     channels.finish();
-    return connection.execute(sql);
-}
-
-Result<void> alterToVersion17(SqlConnection &connection)
-{
-    ASSIGN_OR_RETURN(const auto channels, localChannelIds(connection));
-    QByteArray sql = withTypes(volumeResultTables, connection.dialect());
-    for (const auto &[id, local] : channels)
-        sql += QByteArray(earlierResults).replace('@', QByteArray::number(local));
     sql.replace('?', QByteArray::number(QDateTime::currentMSecsSinceEpoch()));
-    return connection.execute(sql);
+    sql += "UPDATE schema_version SET version = " + QByteArray::number(version);
+    return connection.execute(withTypes(sql.constData(), connection.dialect()));
 }
 
 Result<QString> storedKeyId(SqlConnection &connection)

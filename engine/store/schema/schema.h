@@ -43,32 +43,9 @@ inline constexpr qint64 brokerSegmentsPerMessage = 256;
 Result<int> storedVersion(SqlConnection &connection);
 /// Creates the workspace tables in an empty database. `keyId` identifies the workspace key.
 Result<void> createWorkspaceTables(SqlConnection &connection, const QString &keyId);
-/// Changes the tables of version 1 into those of version 2. upgradeDatabase() converts the rows.
-Result<void> alterToVersion2(SqlConnection &connection, const QString &keyId);
-/// Changes the tables of version 2 into those of version 3, which adds only optional columns.
-Result<void> alterToVersion3(SqlConnection &connection);
-/// Adds the tables of the broker and the publisher to those of version 3.
-Result<void> alterToVersion4(SqlConnection &connection);
-/// Adds the tables of AS4 to those of version 4.
-Result<void> alterToVersion5(SqlConnection &connection);
-/// Adds the tables of the journal, and the list of search indexes, to those of version 5.
-Result<void> alterToVersion6(SqlConnection &connection);
-/// Adds the resolution of failures to the tables of version 6.
-Result<void> alterToVersion7(SqlConnection &connection);
-/// Adds the send results and revisions to the tables of version 7 or 8, which are the same.
-Result<void> alterToVersion9(SqlConnection &connection);
-/// Adds the tables of version 10 to those of version 9.
-Result<void> alterToVersion10(SqlConnection &connection);
-/// Adds what is new in version 11 to the tables of version 10.
-Result<void> alterToVersion11(SqlConnection &connection);
-/// Adds the columns of version 12 to the tables of version 11.
-Result<void> alterToVersion12(SqlConnection &connection);
-/// Changes the tables of version 13 into those of version 14.
-Result<void> alterToVersion14(SqlConnection &connection);
-/// Replaces the optional search index of version 14 with empty tables for word lists.
-Result<void> alterToVersion15(SqlConnection &connection);
-/// Adds the results of the history to the tables of version 15 or 16, which are the same.
-Result<void> alterToVersion17(SqlConnection &connection);
+/// Changes the tables of the version before `version` into those of `version`. It is a step of
+/// upgradeDatabase(), which converts the rows that SQL cannot.
+Result<void> alterTables(SqlConnection &connection, int version);
 /// Returns the SecretKey::id() of the workspace key.
 Result<QString> storedKeyId(SqlConnection &connection);
 

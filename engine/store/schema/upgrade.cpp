@@ -117,15 +117,18 @@ Result<void> encryptOldConfiguration(SqlConnection &connection, const ContentCod
     return state ? clearEngineRun(connection) : state;
 }
 
-Result<void> convertToVersion2(SqlConnection &connection, const ContentCodec &codec)
+Result<void> convertToVersion2(const Upgrade &upgrade)
 {
+    SqlConnection &connection = upgrade.connection;
+    const ContentCodec &codec = upgrade.codec;
     ASSIGN_OR_RETURN(const auto channels, Schema::localChannelIds(connection));
-    Result<void> state = encryptOldConfiguration(connection, codec);
-    for (const auto &[id, local] : channels) {
-        if (state)
-            state = encodeOldMessages({connection, codec, id, local, {}});
-    }
-    return state ? Schema::alterToVersion2(connection, codec.key().id()) : state;
+    RETURN_IF_ERROR(encryptOldConfiguration(connection, codec));
+    for (const auto &[id, local] : channels)
+        RETURN_IF_ERROR(encodeOldMessages({connection, codec, id, local, {}}));
+    RETURN_IF_ERROR(Schema::alterTables(connection, 2));
+    RETURN_IF_ERROR(
+        connection.query(u"UPDATE schema_version SET key_id = ?"_s, {codec.key().id()}));
+    return {};
 }
 
 // Version 1 left deleted passwords and messages in free pages. Removing them before the conversion
@@ -152,34 +155,28 @@ struct Migration
     Result<void> (*apply)(const Upgrade &);
 };
 
-template<Result<void> (*alter)(SqlConnection &)>
-Result<void> withoutCodec(const Upgrade &upgrade)
+template<int version>
+Result<void> alterTables(const Upgrade &upgrade)
 {
-    return alter(upgrade.connection);
-}
-
-template<Result<void> (*convert)(SqlConnection &, const ContentCodec &)>
-Result<void> withCodec(const Upgrade &upgrade)
-{
-    return convert(upgrade.connection, upgrade.codec);
+    return Schema::alterTables(upgrade.connection, version);
 }
 
 // Versions 8 and 16 only keep earlier programs from reading what is stored since.
 constexpr auto migrations = std::to_array<Migration>({
-    {2, withCodec<convertToVersion2>},
-    {3, withoutCodec<Schema::alterToVersion3>},
-    {4, withoutCodec<Schema::alterToVersion4>},
-    {5, withoutCodec<Schema::alterToVersion5>},
-    {6, withoutCodec<Schema::alterToVersion6>},
-    {7, withoutCodec<Schema::alterToVersion7>},
-    {9, withoutCodec<Schema::alterToVersion9>},
-    {10, withoutCodec<Schema::alterToVersion10>},
-    {11, withoutCodec<Schema::alterToVersion11>},
-    {12, withoutCodec<Schema::alterToVersion12>},
-    {13, withCodec<convertToVersion13>},
-    {14, withoutCodec<Schema::alterToVersion14>},
-    {15, withoutCodec<Schema::alterToVersion15>},
-    {17, withoutCodec<Schema::alterToVersion17>},
+    {2, convertToVersion2},
+    {3, alterTables<3>},
+    {4, alterTables<4>},
+    {5, alterTables<5>},
+    {6, alterTables<6>},
+    {7, alterTables<7>},
+    {9, alterTables<9>},
+    {10, alterTables<10>},
+    {11, alterTables<11>},
+    {12, alterTables<12>},
+    {13, convertToVersion13},
+    {14, alterTables<14>},
+    {15, alterTables<15>},
+    {17, alterTables<17>},
     {18, removeDefaultBrokerLimits},
     {18, disableChannelsWithoutScripts},
     {18, storeOutputLocations},
