@@ -413,10 +413,22 @@ QString TestDialog::assumptionsText(const QStringList &assumptions) const
     return lines.join(u'\n');
 }
 
+// A stored reply is saved only if the test uses its text.
+QStringList TestDialog::savedFreeText() const
+{
+    QStringList places = m_freeText;
+    for (const auto &[id, text] : m_draft.storedReplies) {
+        const auto reply = m_draft.test.replies.find(id);
+        if (reply == m_draft.test.replies.end() || reply->second.text.isEmpty())
+            places.removeAll(u"replies/d%1"_s.arg(id));
+    }
+    return places;
+}
+
 void TestDialog::askAboutPatientData()
 {
     const QString remains = m_identified
-        ? tr("The free text in %1 was not de-identified.").arg(m_freeText.join(u", "_s))
+        ? tr("The free text in %1 was not de-identified.").arg(savedFreeText().join(u", "_s))
         : tr("This stored message was not de-identified.");
     const auto save = [this] {
         m_patientData = PatientData::Chosen;
@@ -435,7 +447,7 @@ void TestDialog::accept()
 {
     if (!m_save->isEnabled() || !takeEdits())
         return;
-    const bool mayIdentify = !m_identified || !m_freeText.isEmpty();
+    const bool mayIdentify = !m_identified || !savedFreeText().isEmpty();
     if (m_patientData == PatientData::Unchosen && mayIdentify)
         return askAboutPatientData();
 

@@ -60,6 +60,7 @@ private:
     void showPrivacyNotice();
     Result<void> takeEdits();
     void setDeidentified(bool isOn);
+    QStringList savedFreeText() const;
     void askAboutPatientData();
     void invalidate();
     void showRecording(const Result<TestRecording> &recording, RunPermission permission);
