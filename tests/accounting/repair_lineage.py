@@ -9,6 +9,7 @@ Of the engine's records, this uses only a message's Raw, statuses, sender and or
 """
 from __future__ import annotations
 
+import re
 from dataclasses import dataclass
 from enum import IntEnum
 
@@ -45,6 +46,11 @@ class Node:
     def content(self):
         """The ID stands for the HTTP request, or for the variables that were passed."""
         return self.row.raw, self.row.id
+
+    @property
+    def patient(self):
+        """Twins have the same one."""
+        return re.findall(rb"PID\|1\|\|(\w+)", self.row.raw)
 
     def ancestry(self):
         """Returns this message, its sender, and so on."""
@@ -173,7 +179,17 @@ class Lineage:
             if is_correction or is_other_part:
                 return Held.YES
 
-        return Held.EITHER if any(map(self._has_newer_relative, node.ancestry())) else Held.NO
+        has_relative = any(map(self._has_newer_relative, node.ancestry()))
+        return Held.EITHER if has_relative or self._may_be_overtaken(node, number) else Held.NO
+
+    def _may_be_overtaken(self, node, number):
+        """All messages are results without an order, so the same patient is enough."""
+        return any(
+            later.root.key > node.root.key
+            and later.patient == node.patient
+            and later.has_come_to(number)
+            for later in self.nodes(node.channel)
+        )
 
     def _has_newer_relative(self, node):
         if self._later_tries(node.root):

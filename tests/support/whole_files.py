@@ -117,7 +117,9 @@ def a_new_writer_replaces_nothing(box, server):
     box.send("patient", b"a=1")
     stays_queued(box, "exists", "patient")
 
-    box.serve(server.writer(**NEW_WRITER, **plugins(GiveUp={"refusals": 2})))
+    giving_up = plugins(GiveUp={"refusals": 2})
+    giving_up["pluginProperties"].extend(server.settings.get("pluginProperties", []))
+    box.serve(server.writer(**NEW_WRITER, **giving_up))
     box.send_all("writer", ["a=2", "b=3", "b=4", "c=5"])
     box.wait_for("writer", sent=2, error=2, queued=0)
     expect(server.files(), others | {"out/b": b"b=3", "out/c": b"c=5"})

@@ -54,7 +54,8 @@ int fsync(int descriptor)
     if (fstat(descriptor, &status) != 0)
         return -1;
     const int journal = openJournal();
-    dprintf(journal, "size %llu %lld\n", (unsigned long long)status.st_ino, (long long)status.st_size);
+    dprintf(journal, "size %llu %lld\n", (unsigned long long)status.st_ino,
+            (long long)status.st_size);
     DIR *folder = opendir(pathOf(path, descriptor));
     if (folder) {
         for (const struct dirent *entry; (entry = readdir(folder));)
@@ -86,6 +87,12 @@ int rename(const char *from, const char *to)
 {
     noteRemoval(from);
     return REAL(rename)(from, to);
+}
+
+int renameat2(int fromFolder, const char *from, int toFolder, const char *to, unsigned flags)
+{
+    noteRemoval(from);
+    return REAL(renameat2)(fromFolder, from, toFolder, to, flags);
 }
 
 int statvfs(const char *path, struct statvfs *disk)
