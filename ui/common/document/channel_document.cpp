@@ -90,7 +90,11 @@ ChannelDocument::ChannelDocument(ChannelService &channelService, ChannelConfig c
       m_stored(m_channel.document), m_saved(m_stored)
 {}
 
-ChannelDocument::~ChannelDocument() = default;
+// The stack reports a new index when it is destroyed, while the window may be half gone.
+ChannelDocument::~ChannelDocument()
+{
+    disconnect(&m_undoStack, &QUndoStack::indexChanged, nullptr, nullptr);
+}
 
 void ChannelDocument::updateModified()
 {

@@ -86,10 +86,12 @@ void FollowUpNotice::watch(ChannelDocument &document, QWidget &window)
 {
     auto *bar = new MessageBar(&window);
     bar->setObjectName(u"followUpNotice"_s);
-    QObject::connect(&document, &QObject::destroyed, bar, [bar] {
+    // Queued, because the document may be destroyed with the window, which dismissing would search.
+    const auto remove = [bar] {
         bar->dismiss();
         bar->deleteLater();
-    });
+    };
+    QObject::connect(&document, &QObject::destroyed, bar, remove, Qt::QueuedConnection);
 
     struct Shown
     {
