@@ -396,7 +396,7 @@ def each_option_encrypts_its_part(w):
 def a_backup_says_what_is_readable_without_the_key(w):
     w.use_key_file(w.folder / "key")
     w.queue(1, set())
-    said = w.run("backup", "backup").stderr
+    said = w.run("backup", "backup", "--without-key").stderr
     assert PATIENT in marks_in(w.folder / "backup")
     assert b"can read the patient data" in said and b"needs the workspace key" in said, said
 
@@ -406,7 +406,9 @@ def nothing_is_readable_with_encryption(w):
     w.use_key_file(w.folder / "key")
     with w.running(w.queue_channel(ENCRYPTION)):
         w.send_messages(3)
-        assert w.json("backup", "backup") == [{"messages": 3, "includesKey": False}]
+        assert w.json("backup", "backup", "--without-key") == [
+            {"messages": 3, "includesKey": False}
+        ]
         assert not marks_in(w.data, w.folder / "backup")
     assert w.deliver() == ({1, 2, 3}, 0)
     with w.running() as engine:
@@ -451,7 +453,10 @@ def exposed_key_is_reported(w):
     w.queue(1, ENCRYPTION)
     assert b"contains its key" in w.run("backup", "with").stderr
     key = (w.data / "millrace.key").rename(w.folder / "key")
-    assert b"contains its key" not in w.run("backup", "without", "--key-file", key).stderr
+    assert (
+        b"contains its key"
+        not in w.run("backup", "without", "--without-key", "--key-file", key).stderr
+    )
     key.chmod(0o644)
     assert b"readable by all users" in w.run("check", "--key-file", key).stderr
 
