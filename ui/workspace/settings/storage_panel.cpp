@@ -54,6 +54,7 @@ StoragePanel::StoragePanel(StorageService &storage, QWidget *parent)
 QLayout *StoragePanel::makeBackupKeyRow()
 {
     m_backupKey->setObjectName(u"backupKey"_s);
+    m_backupKey->setAccessibleName(tr("Key in backups"));
     m_backupKey->setPlaceholderText(tr("Not chosen yet"));
     m_backupKey->addItem(tr("Left out"), int(BackupKey::LeftOut));
     m_backupKey->addItem(tr("Included"), int(BackupKey::Included));
