@@ -602,6 +602,12 @@ void tst_MessageActions::choosesAmongTheGroupsOfARepair()
     QCOMPARE(columns.first()->text(), u"PAT"_s);
     columns.first()->trigger();
     QVERIFY(waitForIdle());
+
+    // The delivered message has overtaken the four failures before it.
+    QCOMPARE(find<QLabel>("count-possibly-replaced")->text(), u"4"_s);
+    QVERIFY(!find<QCheckBox>("group-possibly-replaced")->isChecked());
+    QCOMPARE(startText(), u"Reprocess 1 message"_s);
+    QCOMPARE(startAfter("group-possibly-replaced"), u"Reprocess 3 messages"_s);
     QCOMPARE(
         find<QLabel>("outdatedWarning")->text(),
         u"For 2 of the chosen messages, a newer one with the same PAT was sent or queued since."_s);
