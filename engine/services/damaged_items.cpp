@@ -10,7 +10,7 @@
 #include "engine/store/sql_message_store.h"
 #include "engine/workspace/endpoint_repository.h"
 #include "engine/workspace/event_log.h"
-#include "engine/workspace/files/folder_sync.h"
+#include "engine/workspace_files/folder_sync.h"
 
 #include <QDateTime>
 #include <QDir>

@@ -85,11 +85,11 @@
 #include "engine/workspace/certificate_store.h"
 #include "engine/workspace/channel_repository.h"
 #include "engine/workspace/event_log.h"
-#include "engine/workspace/files/workspace_files.h"
 #include "engine/workspace/reserved_files.h"
 #include "engine/workspace/test_repository.h"
 #include "engine/workspace/workspace_keys.h"
 #include "engine/workspace/workspace_repository.h"
+#include "engine/workspace_files/workspace_files.h"
 
 #include <QDir>
 #include <QUrl>

@@ -17,7 +17,7 @@
 #include "engine/services/local_folder_service.h"
 #include "engine/services/request_runner.h"
 #include "engine/workspace/channel_repository.h"
-#include "engine/workspace/files/workspace_files.h"
+#include "engine/workspace_files/workspace_files.h"
 #include <QFileInfo>
 #include <QMetaMethod>
 #include <QTemporaryFile>

@@ -10,8 +10,8 @@
 #include "engine/runtime/monitoring/workspace_mailer.h"
 #include "engine/services/request_runner.h"
 #include "engine/workspace/certificate_store.h"
-#include "engine/workspace/files/workspace_files.h"
 #include "engine/workspace/workspace_repository.h"
+#include "engine/workspace_files/workspace_files.h"
 
 namespace millrace {
 

@@ -7,9 +7,9 @@
 #include "engine/model/messaging/publisher.h"
 #include "engine/services/request_runner.h"
 #include "engine/workspace/endpoint_repository.h"
-#include "engine/workspace/files/isolation_mark.h"
-#include "engine/workspace/files/millrace_layout.h"
-#include "engine/workspace/files/project_folder.h"
+#include "engine/workspace_files/isolation_mark.h"
+#include "engine/workspace_files/millrace_layout.h"
+#include "engine/workspace_files/project_folder.h"
 
 #include <QDir>
 

@@ -3,7 +3,7 @@
 
 #include "engine/api/folder_service.h"
 #include "engine/runtime/deployment_checks.h"
-#include "engine/workspace/files/folder_sync.h"
+#include "engine/workspace_files/folder_sync.h"
 
 #include <atomic>
 #include <chrono>

@@ -124,7 +124,7 @@ const std::vector<Module> modules = {
     engineModule("runtime/jobs",
                  "base model model/matching model/event_bus db channel_xml datatype store "
                  "channel authoring testing api workspace runtime"),
-    engineModule("workspace/files",
+    engineModule("workspace_files",
                  "base model model/settings model/event_bus channel_xml script store publisher "
                  "as4 authoring testing api workspace runtime runtime/jobs"),
     engineModule("oie_server",
@@ -134,7 +134,7 @@ const std::vector<Module> modules = {
                  "authoring model/matching base text model model/settings model/event_bus db "
                  "net channel_xml script script/database store broker publisher channel "
                  "channel/preview connectors testing api workspace runtime runtime/jobs "
-                 "workspace/files oie_server testing/peer"),
+                 "workspace_files oie_server testing/peer"),
     {"ui/common/theme/", publicEngine, uiQtModules + QStringList{"QtDBus"}},
     uiModule("common/widgets", "theme"),
     uiModule("common/hl7", "theme"),
@@ -191,8 +191,8 @@ const std::vector<Module> modules = {
          + QStringList{"engine/services/rpc/", "engine/services/engine.h",
                        "engine/services/workspace_damage.h",
                        "engine/services/metrics/metrics_server.h",
-                       "engine/workspace/files/isolation_mark.h",
-                       "engine/workspace/files/project_folder.h", "engine/script/near_miss.h",
+                       "engine/workspace_files/isolation_mark.h",
+                       "engine/workspace_files/project_folder.h", "engine/script/near_miss.h",
                        "ui/"},
      uiQtModules + QStringList{"QtNetwork"}},
 };

@@ -6,7 +6,7 @@
 #include "app/cli/workspace_folder.h"
 #include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
-#include "engine/workspace/files/isolation_mark.h"
+#include "engine/workspace_files/isolation_mark.h"
 
 #include <QDir>
 

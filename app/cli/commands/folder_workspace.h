@@ -2,7 +2,7 @@
 #pragma once
 
 #include "app/cli/commands/engine_access.h"
-#include "engine/workspace/files/project_folder.h"
+#include "engine/workspace_files/project_folder.h"
 
 namespace millrace::commands {
 

@@ -11,7 +11,7 @@
 #include "engine/authoring/text_file.h"
 #include "engine/authoring/windows_paths.h"
 #include "engine/base/literals.h"
-#include "engine/workspace/files/project_folder.h"
+#include "engine/workspace_files/project_folder.h"
 
 #include <QDir>
 #include <QFileInfo>

@@ -6,7 +6,7 @@ millrace_add_module_tests(services_tests
         ../runtime/jobs
         ../testing/peer
         ../workspace
-        ../workspace/files
+        ../workspace_files
     DEPENDS
         millrace_attachable
         millrace_authoring

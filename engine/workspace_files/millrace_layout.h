@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/workspace/files/folder_layout.h"
-#include "engine/workspace/files/folder_tree.h"
+#include "engine/workspace_files/folder_layout.h"
+#include "engine/workspace_files/folder_tree.h"
 
 namespace millrace {
 

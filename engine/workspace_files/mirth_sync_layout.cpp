@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/workspace/files/mirth_sync_layout.h"
+#include "engine/workspace_files/mirth_sync_layout.h"
 
 #include "engine/base/literals.h"
 #include "engine/channel_xml/workspace_xml.h"
 #include "engine/channel_xml/xml_tree.h"
-#include "engine/workspace/files/mirth_sync_format.h"
-#include "engine/workspace/files/mirth_sync_writer.h"
+#include "engine/workspace_files/mirth_sync_format.h"
+#include "engine/workspace_files/mirth_sync_writer.h"
 
 namespace millrace {
 

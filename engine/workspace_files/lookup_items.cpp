@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/workspace/files/lookup_items.h"
+#include "engine/workspace_files/lookup_items.h"
 
 #include "engine/base/literals.h"
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/authoring/export_file.h"
-#include "engine/workspace/files/folder_layout.h"
+#include "engine/workspace_files/folder_layout.h"
 
 namespace millrace {
 

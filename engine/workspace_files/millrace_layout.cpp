@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/workspace/files/millrace_layout.h"
+#include "engine/workspace_files/millrace_layout.h"
 
 #include "engine/base/literals.h"
 #include "engine/channel_xml/document_parts.h"
 #include "engine/channel_xml/secrets.h"
-#include "engine/workspace/files/lookup_items.h"
-#include "engine/workspace/files/messaging_items.h"
-#include "engine/workspace/files/type_definitions.h"
+#include "engine/workspace_files/lookup_items.h"
+#include "engine/workspace_files/messaging_items.h"
+#include "engine/workspace_files/type_definitions.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>

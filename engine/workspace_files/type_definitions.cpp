@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/workspace/files/type_definitions.h"
+#include "engine/workspace_files/type_definitions.h"
 
 #include "engine/base/literals.h"
 #include "engine/script/script_reference.h"

@@ -6,7 +6,7 @@
 /// a child for each table, by name, with the text that writeLookupJson() gives. Reentrant.
 
 #include "engine/model/workspace/lookup_table.h"
-#include "engine/workspace/files/folder_layout.h"
+#include "engine/workspace_files/folder_layout.h"
 
 namespace millrace {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/workspace/files/folder_sync.h"
+#include "engine/workspace_files/folder_sync.h"
 
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
@@ -12,7 +12,7 @@
 #include "engine/channel_xml/xml_tree.h"
 #include "engine/model/event_bus/event_bus.h"
 #include "engine/workspace/event_log.h"
-#include "engine/workspace/files/lookup_items.h"
+#include "engine/workspace_files/lookup_items.h"
 
 #include <QCryptographicHash>
 #include <QJsonArray>

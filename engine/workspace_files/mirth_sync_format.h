@@ -5,7 +5,7 @@
 /// What reading and writing mirthSync's layout have in common. Internal to MirthSyncLayout. The
 /// functions are thread-safe, and block if they take a FolderTree.
 
-#include "engine/workspace/files/folder_layout.h"
+#include "engine/workspace_files/folder_layout.h"
 
 namespace millrace::mirth_sync {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/workspace/files/messaging_items.h"
+#include "engine/workspace_files/messaging_items.h"
 
 #include "engine/api/as4_service.h"
 #include "engine/api/publisher_service.h"

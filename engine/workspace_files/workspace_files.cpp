@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/workspace/files/workspace_files.h"
+#include "engine/workspace_files/workspace_files.h"
 
 #include "engine/base/literals.h"
 #include "engine/channel_xml/channel_reader.h"
@@ -12,9 +12,9 @@
 #include "engine/runtime/jobs/prune_scheduler.h"
 #include "engine/runtime/monitoring/alert_manager.h"
 #include "engine/workspace/channel_repository.h"
-#include "engine/workspace/files/import_screen.h"
 #include "engine/workspace/shared_code.h"
 #include "engine/workspace/workspace_repository.h"
+#include "engine/workspace_files/import_screen.h"
 
 #include <QDateTime>
 #include <QSet>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/workspace/files/folder_items.h"
+#include "engine/workspace_files/folder_items.h"
 
 #include "engine/api/deployment_service.h"
 #include "engine/base/literals.h"
@@ -13,11 +13,11 @@
 #include "engine/runtime/monitoring/alert_manager.h"
 #include "engine/runtime/monitoring/undelivered_monitor.h"
 #include "engine/workspace/channel_repository.h"
-#include "engine/workspace/files/lookup_items.h"
-#include "engine/workspace/files/mirth_sync_format.h"
-#include "engine/workspace/files/workspace_files.h"
 #include "engine/workspace/test_repository.h"
 #include "engine/workspace/workspace_repository.h"
+#include "engine/workspace_files/lookup_items.h"
+#include "engine/workspace_files/mirth_sync_format.h"
+#include "engine/workspace_files/workspace_files.h"
 
 #include <algorithm>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/workspace/files/project_folder.h"
+#include "engine/workspace_files/project_folder.h"
 
 #include "engine/authoring/document_fields.h"
 #include "engine/authoring/export_file.h"
@@ -14,8 +14,8 @@
 #include "engine/channel_xml/xml_edits.h"
 #include "engine/channel_xml/xml_tree.h"
 #include "engine/testing/test_files.h"
-#include "engine/workspace/files/folder_tree.h"
-#include "engine/workspace/files/lookup_items.h"
+#include "engine/workspace_files/folder_tree.h"
+#include "engine/workspace_files/lookup_items.h"
 
 #include <QDir>
 #include <QRegularExpression>

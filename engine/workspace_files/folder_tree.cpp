@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/workspace/files/folder_tree.h"
+#include "engine/workspace_files/folder_tree.h"
 
 #include "engine/base/durable_file.h"
 #include "engine/base/literals.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/workspace/files/import_screen.h"
+#include "engine/workspace_files/import_screen.h"
 
 #include "engine/base/literals.h"
 #include "engine/channel_xml/revision.h"

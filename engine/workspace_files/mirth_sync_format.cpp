@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/workspace/files/mirth_sync_format.h"
+#include "engine/workspace_files/mirth_sync_format.h"
 
 #include "engine/base/literals.h"
 #include "engine/channel_xml/document_parts.h"
 #include "engine/channel_xml/migration/migration.h"
 #include "engine/channel_xml/workspace_parts.h"
 #include "engine/channel_xml/workspace_xml.h"
-#include "engine/workspace/files/folder_tree.h"
+#include "engine/workspace_files/folder_tree.h"
 
 #include <map>
 

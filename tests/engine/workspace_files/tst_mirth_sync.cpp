@@ -5,7 +5,7 @@
 #include "engine/authoring/export_file.h"
 #include "engine/channel_xml/document_parts.h"
 #include "engine/channel_xml/xml_tree.h"
-#include "engine/workspace/files/project_folder.h"
+#include "engine/workspace_files/project_folder.h"
 #include "tests/engine/services/folder_fixture.h"
 #include "tests/support/test_main.h"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/workspace/files/mirth_sync_writer.h"
+#include "engine/workspace_files/mirth_sync_writer.h"
 
 #include "engine/base/literals.h"
 #include "engine/channel_xml/document_parts.h"
@@ -8,8 +8,8 @@
 #include "engine/channel_xml/workspace_xml.h"
 #include "engine/channel_xml/xml_edits.h"
 #include "engine/channel_xml/xml_tree.h"
-#include "engine/workspace/files/folder_tree.h"
-#include "engine/workspace/files/mirth_sync_format.h"
+#include "engine/workspace_files/folder_tree.h"
+#include "engine/workspace_files/mirth_sync_format.h"
 
 namespace millrace::mirth_sync {
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "engine/channel_xml/mirth_sync_files.h"
-#include "engine/workspace/files/folder_layout.h"
+#include "engine/workspace_files/folder_layout.h"
 
 #include <map>
 #include <set>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/workspace/files/folder_layout.h"
-#include "engine/workspace/files/messaging_items.h"
 #include "engine/workspace/revision_log.h"
+#include "engine/workspace_files/folder_layout.h"
+#include "engine/workspace_files/messaging_items.h"
 
 namespace millrace {
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/workspace/files/folder_layout.h"
+#include "engine/workspace_files/folder_layout.h"
 
 #include "engine/base/literals.h"
-#include "engine/workspace/files/mirth_sync_layout.h"
+#include "engine/workspace_files/mirth_sync_layout.h"
 
 namespace millrace {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/workspace/files/millrace_layout.h"
+#include "engine/workspace_files/millrace_layout.h"
 
 namespace millrace {
 
