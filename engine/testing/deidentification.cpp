@@ -68,6 +68,10 @@ bool mayBeFreeText(const ContentField &field, FieldContent content)
         return !isNumber;
     if (path.field == 0) // A line of another format, whose whole reply is listed, or a stray one.
         return path.segment.startsWith(u'(');
+    // The standard has withdrawn EVN-1, so it has no type, but most senders still fill it.
+    static const QRegularExpression eventCode(uR"(\A[A-Z]\d\d\z)"_s);
+    if (path.segment == u"EVN" && path.field == 1 && field.value.contains(eventCode))
+        return false;
     return content == FieldContent::FreeText || field.value.size() > longestCodedValue;
 }
 

@@ -13,7 +13,7 @@ from driver import reserve_port
 from harness import check, expect, main
 from other_account import listening_ports
 
-MESSAGE = "MSH|^~\\&|A|B|C|D|20260102||ADT^A01|1|P|2.5\rPID|1||7||Quixote^Ann\r"
+MESSAGE = "MSH|^~\\&|A|B|C|D|20260102||ADT^A01|1|P|2.5\rEVN|A01\rPID|1||7||Quixote^Ann\r"
 
 
 def plain(box, *words, code=0):
