@@ -262,8 +262,12 @@ private Q_SLOTS:
 
         QVERIFY(setFirstStep(QString(name).replace(u"toUpperCase"_s, u"toLowerCase"_s)));
         QCOMPARE(runTests(), u"0 passed, 1 failed"_s);
+        // The test has replaced the name.
+        const QString family = user().cell("comparedFields", u"PID-5.1 Family Name"_s,
+                                           u"Expected"_s);
+        QVERIFY(!family.isEmpty() && family != u"SAMPLESON"_s);
         QCOMPARE(user().cell("comparedFields", u"PID-5.1 Family Name"_s, u"Actual"_s),
-                 u"sampleson"_s);
+                 family.toLower());
         QVERIFY(setFirstStep(name));
         QCOMPARE(runTests(), u"1 passed, 0 failed"_s);
     }

@@ -27,11 +27,13 @@ def listening_ports(process):
         if table.exists()
         for line in table.read_text().splitlines()
     ]
-    return [
+    # A table that changes while it is read can repeat a row.
+    ports = {
         int(row[1].rpartition(":")[2], 16)
         for row in rows
         if row[3] == LISTENING and f"socket:[{row[9]}]" in sockets
-    ]
+    }
+    return sorted(ports)
 
 
 def read_port(port, queues):
