@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/net/curl_session.h"
 
+#include <QSysInfo>
 #include <QUrl>
 
 #include <algorithm>
@@ -11,12 +12,43 @@
 #include <mutex>
 #include <optional>
 
+#include <arpa/inet.h>
 #include <fcntl.h>
+#include <ifaddrs.h>
+#include <net/if.h>
 #include <sys/socket.h>
 
 namespace millrace {
 
 namespace {
+
+// Returns an IPv4 address of this machine, if possible one that others can reach.
+QByteArray ownAddress()
+{
+    QByteArray address = "127.0.0.1";
+    ifaddrs *first = nullptr;
+    if (::getifaddrs(&first) != 0)
+        return address;
+    for (const ifaddrs *each = first; each; each = each->ifa_next) {
+        const bool isOuter = (each->ifa_flags & IFF_UP) && !(each->ifa_flags & IFF_LOOPBACK);
+        if (!isOuter || !each->ifa_addr || each->ifa_addr->sa_family != AF_INET)
+            continue;
+        char text[INET_ADDRSTRLEN] = {};
+        address = ::inet_ntop(AF_INET, &reinterpret_cast<sockaddr_in *>(each->ifa_addr)->sin_addr,
+                              text, sizeof text);
+        break;
+    }
+    ::freeifaddrs(first);
+    return address;
+}
+
+// EHLO takes a qualified name or an address literal (RFC 5321, section 4.1.4), and servers check
+// that. libcurl would send the host name up to its first dot. Asking the DNS could block.
+QString greetingName()
+{
+    const QString host = QSysInfo::machineHostName();
+    return host.contains(u'.') ? host : QString::fromLatin1('[' + ownAddress() + ']');
+}
 
 QByteArray smtpUrl(const SmtpServer &server)
 {
@@ -24,6 +56,7 @@ QByteArray smtpUrl(const SmtpServer &server)
     url.setScheme(server.security == SmtpServer::Security::Tls ? u"smtps"_s : u"smtp"_s);
     url.setHost(server.address.host);
     url.setPort(server.address.port);
+    url.setPath(u'/' + greetingName());
     return url.host().isEmpty() ? QByteArray() : url.toEncoded();
 }
 

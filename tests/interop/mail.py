@@ -7,9 +7,11 @@ import base64
 import email
 import email.policy
 import http.server
+import ipaddress
 import json
 import logging
 import pathlib
+import socket
 import sys
 import threading
 import types
@@ -64,6 +66,7 @@ class Server:
             self.stalls.set()
             await asyncio.Event().wait()
         mail.recipients, mail.peer = envelope.rcpt_tos, session.peer[0]
+        mail.greeting = session.host_name
         self.mails.append(mail)
         return "250 OK"
 
@@ -250,6 +253,18 @@ def data_adds_no_recipient_through_a_header(box):
     box.send("out", b"eve@b.test,lab")
     box.send("out", b"lab")
     expect([mail.recipients for mail in server.mails], [["ward@a.test", "lab@a.test"]])
+
+
+@check
+def the_greeting_has_a_domain_or_an_address(box):
+    server = Server(box)
+    box.serve(sender(box, "out", server))
+    box.send("out", b"x")
+    [mail] = server.mails
+    if mail.greeting.startswith("["):
+        ipaddress.IPv4Address(mail.greeting[1:-1])
+    else:
+        assert "." in mail.greeting and mail.greeting == socket.gethostname(), mail.greeting
 
 
 @check
