@@ -432,11 +432,11 @@ def storage_commitment(box):
                 pass
             peer.sendall(wire.pdu(wire.RELEASED))
 
-    for count, calls_back in (1, False), (2, True):
+    for count, calls_back, warning in (1, False, 0xB000), (2, True, 0xB001), (3, False, 0x0107):
         box.send("c", base64.b64encode(SMALL))
         attempt(0xA700)
         attempt(0, failed, calls_back)
-        attempt(0xB000, committed, calls_back)
+        attempt(warning, committed, calls_back)
         box.wait_for("c", sent=count)
     expect_outcome(box, "c", "SENT", "0xB000")
 

@@ -140,7 +140,10 @@ Response responseToStore(quint16 status)
 {
     Response response;
     response.statusMessage = u"DICOM message successfully sent"_s;
-    if (status == 0xb000 || status == 0xb006 || status == 0xb007) {
+    // The server has stored the object (PS3.7, annex C).
+    const bool isWarning = status >> 12 == 0xb || status == 0x0001 || status == 0x0107
+        || status == 0x0116;
+    if (isWarning) {
         response.statusMessage += u" with warning status code: "_s + dimseStatusText(status);
     } else if (status != 0) {
         return sendFailure(MessageStatus::Queued, SendResult::Refused, u"DICOM Sender"_s,
