@@ -22,7 +22,7 @@ namespace millrace {
 namespace {
 
 const QVersionNumber oldestReadable(3, 5); // Without migration.
-const QVersionNumber newestKnown(4, 6); // Major and minor. BridgeLink continues OIE's 4.5.
+const QVersionNumber newestKnown(4, 7); // Major and minor. BridgeLink continues OIE's 4.5.
 const QVersionNumber knownBridgeLink(26, 3);
 // Leaves space for the next ID.
 constexpr MetaDataId largestMetaDataId = std::numeric_limits<MetaDataId>::max() - 1;

@@ -28,11 +28,11 @@ Result<HttpServerOptions> readServerOptions(const PropertyTree &properties)
                      readNumber(properties, "timeout", options.idleTimeout.count(), 0,
                                 std::numeric_limits<qint32>::max()));
     ASSIGN_OR_RETURN(const qint64 headBytes,
-                     readNumber(properties, "requestHeaderSize", options.maxHeadBytes, 256,
-                                HttpParser::maxHeadBytesLimit));
+                     readNumber(properties, "requestHeaderSize", options.maxHeadBytes, 1,
+                                std::numeric_limits<qint32>::max()));
     options.address = {properties.trimmed(httpHostKey, u"0.0.0.0"_s), port};
     options.idleTimeout = Socket::Timeout(timeout);
-    options.maxHeadBytes = headBytes;
+    options.maxHeadBytes = std::clamp<qint64>(headBytes, 256, HttpParser::maxHeadBytesLimit);
     return options;
 }
 
@@ -66,7 +66,7 @@ ConnectorType HttpSource::describe(const QByteArray &defaultPort,
     type.iconName = u"globe"_s;
     type.properties = joinSpecs(
         {listenerConnectorSpecs(defaultPort), sourceConnectorSpecs(), specs});
-    type.otherSettings.numbers({"requestHeaderSize"}); // Only in files from BridgeLink.
+    type.otherSettings.numbers({"requestHeaderSize"}); // Only in files from BridgeLink and OIE 4.7.
     type.summary = [](const PropertyTree &values) {
         return hostAndPort(values, httpHostKey, httpPortKey);
     };

@@ -306,7 +306,8 @@ void TestChannelReader::versions_data()
     QTest::newRow("newest") << "4.5.2" << "" << false;
     QTest::newRow("4.5 of a fork") << "4.5.3" << "" << false;
     QTest::newRow("4.6") << "4.6.1" << "" << false;
-    QTest::newRow("4.7") << "4.7.0" << "" << true;
+    QTest::newRow("4.7") << "4.7.0" << "" << false;
+    QTest::newRow("4.8") << "4.8.0" << "" << true;
     QTest::newRow("fork") << "26.6.0" << "" << true;
     QTest::newRow("3.4") << "3.4.2" << "" << false;
     QTest::newRow("none") << "" << "" << false;
