@@ -26,6 +26,7 @@ millrace_add_module(millrace_external_db
         millrace_db
     PRIVATE_DEPENDS
         millrace_jvm
+        millrace_text
         PkgConfig::libmariadb
         PkgConfig::odbc
     SOURCES

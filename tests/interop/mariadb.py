@@ -87,6 +87,26 @@ def binds_a_local_time(box, db):
     selected(box, db, [("SELECT ?", local, "2026-01-02 03:04:00")])
 
 
+def reads_the_zones_of_java(box, db):
+    """The server and the engine are five hours behind UTC, so no time may be shifted."""
+    db.sql(
+        "SET GLOBAL time_zone = '-05:00'; SET time_zone = '-05:00';"
+        "CREATE TABLE v (a TIMESTAMP); INSERT INTO v VALUES ('2026-01-02 12:00:00')"
+    )
+    url, channels = db.url, []
+    for name, zone in enumerate(["SERVER", "GMT-5", "-05:00", "UTC-05:00", "LOCAL"]):
+        db.url = f"{url}?connectionTimeZone={zone}"
+        channels.append(box.channel(f"c{name}", db.reader("SELECT a FROM v", **ONE_POLL)))
+    db.url = url + "?connectionTimeZone=NOWHERE"
+    with mock.patch.dict(os.environ, TZ="EST5"), without_jvm():
+        box.serve(*channels, box.channel("unknown", destination=db.writer("DELETE FROM v")))
+    for channel in channels:
+        box.wait_for(channel.stem, sent=1)
+        expect(rows(box, channel.stem), [{"a": "2026-01-02 12:00:00.0"}])
+    box.send("unknown", b"x")
+    assert "is unknown" in str(last_destination(box, "unknown")["errors"])
+
+
 def refuses_plain_text_and_local_files(box, db):
     db.fill(1)
     (box.folder / "local").write_text("2\t2\n")
@@ -115,6 +135,7 @@ register(
     formats_values_like_jdbc,
     binds_the_times_that_it_read,
     binds_a_local_time,
+    reads_the_zones_of_java,
     refuses_plain_text_and_local_files,
 )
 

@@ -66,7 +66,7 @@ const std::vector<Module> modules = {
     {"engine/model/settings/", foundation, {"QtCore"}},
     {"engine/model/matching/", foundation, {"QtCore"}},
     {"engine/text/full_text/", {"engine/base/"}, {"QtCore", "QtSql"}},
-    {"engine/db/", {"engine/base/", "engine/base/jvm/"}, {"QtCore", "QtSql"}},
+    {"engine/db/", {"engine/base/", "engine/base/jvm/", "engine/text/"}, {"QtCore", "QtSql"}},
     {"engine/net/", foundation, {"QtCore"}},
     {"engine/model/event_bus/", foundation, {"QtCore"}},
     {"engine/channel_xml/", foundation, {"QtCore"}},

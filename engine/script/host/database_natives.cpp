@@ -17,6 +17,7 @@
 #include "engine/script/realm/run_control.h"
 #include "engine/script/realm/values.h"
 #include "engine/script/trace/tracing.h"
+#include "engine/text/java/java_time_zone.h"
 
 #include <QDeadlineTimer>
 #include <QFile>
@@ -629,7 +630,9 @@ bool namesAnotherTimeZone(const ScriptDatabases::Address &address)
         return false;
 
     // A zone has several names, so the offsets of both seasons are compared.
-    const QTimeZone zone(id);
+    const QTimeZone zone = zoneOfZoneId(id);
+    if (!zone.isValid()) // That of the server can be any.
+        return true;
     const auto differsAt = [&zone](const QDateTime &time) {
         return zone.offsetFromUtc(time) != time.offsetFromUtc();
     };

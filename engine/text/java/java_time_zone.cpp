@@ -188,6 +188,13 @@ QTimeZone javaTimeZone(const QByteArray &id)
     return zone;
 }
 
+QTimeZone zoneOfZoneId(const QByteArray &id)
+{
+    static const QRegularExpression offset(uR"(\A(?:UTC?)?([+-].+)\z)"_s);
+    const QRegularExpressionMatch match = offset.match(QString::fromLatin1(id));
+    return javaTimeZone(match.hasMatch() ? QByteArray("GMT" + match.captured(1).toLatin1()) : id);
+}
+
 Result<QTimeZone> installedTimeZone(const QByteArray &id)
 {
     QTimeZone zone = javaTimeZone(id);

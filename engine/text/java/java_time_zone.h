@@ -21,6 +21,9 @@ QByteArray defaultTimeZoneId();
 /// Returns the zone for a Java zone ID: an IANA name, "UTC", "GMT", "Z" or an offset such as
 /// "GMT+02:00". Returns an invalid zone for an unknown ID.
 QTimeZone javaTimeZone(const QByteArray &id);
+/// Like javaTimeZone(), and also reads the offsets of java.time's ZoneId, such as "+02:00" and
+/// "UTC-5". Unlike QTimeZone, it takes no other word for a zone.
+QTimeZone zoneOfZoneId(const QByteArray &id);
 /// Like javaTimeZone(), but fails with ErrorCode::Io and names the remedy if the zone exists and
 /// only its data is missing from the system. Qt would treat such a zone as UTC.
 Result<QTimeZone> installedTimeZone(const QByteArray &id);
