@@ -280,9 +280,6 @@ QString DestinationProcessor::whyContentIsMissing() const
     if (m_message.sent)
         return regenerates() && !m_message.encoded ? missingContentError(u"Encoded"_s) : QString();
 
-    // Millrace 1.3 could queue a reprocessed message without Sent content.
-    if (!runOf(m_message).storedSends.empty())
-        return u"A repair was interrupted before it sent the message."_s;
     if (m_message.encoded || !m_message.raw)
         return missingContentError(u"Sent"_s);
     return u"Queued message has not yet been transformed, and "

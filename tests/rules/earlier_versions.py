@@ -47,7 +47,6 @@ AREAS = {
 # Files that do name a version. Remove one when it no longer does.
 EXCEPTIONS = {
     "The journal is applied after the migrations, and content rows are too many to rewrite": [
-        "engine/channel/destination_processor.cpp",
         "engine/channel/reprocessing/stored_content_sender.cpp",
         "engine/model/message/message.h",
         "engine/model/message/run_record.cpp",
