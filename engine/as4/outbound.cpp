@@ -6,7 +6,6 @@
 #include "engine/base/log.h"
 #include "engine/db/writer_pool.h"
 #include "engine/store/outcomes/handovers.h"
-#include "engine/store/schema/schema.h"
 #include "engine/store/spool/spool.h"
 
 #include <variant>
@@ -55,74 +54,20 @@ bool haveSameDigests(const std::vector<Reference> &a, const std::vector<Referenc
     return std::ranges::equal(a, b, {}, &Reference::digest, &Reference::digest);
 }
 
-// Returns the message of `transfer` and its resent copies if the transfer does not know its
-// destination, as in version 1.1. Otherwise a resend resolves it, and the result is empty.
-Result<std::set<MessageId>> messagesThatMayRepeat(SqlConnection &connection,
-                                                  const Transfer &transfer)
+// A resend of its message resolves a transfer only through its destination.
+Result<void> checkThatResendsAreNoticed(SqlConnection &connection, const Transfer &transfer)
 {
-    std::set<MessageId> ids;
-    ASSIGN_OR_RETURN(const auto local, Schema::localChannelId(connection, transfer.channelId));
-    if (!local)
-        return ids;
-
     ASSIGN_OR_RETURN(
         QSqlQuery rows,
-        connection.query(u"WITH RECURSIVE originals(id) AS (SELECT message_id FROM path_entry"
-                         " WHERE kind = ? AND reference = ? AND metadata_id IS NULL"
-                         " UNION SELECT m.original_id FROM originals o JOIN d_m%1 m ON m.id = o.id"
-                         " WHERE m.original_id IS NOT NULL AND m.import_id IS NULL),"
-                         " copies(id) AS (SELECT id FROM originals"
-                         " UNION SELECT m.id FROM copies c JOIN d_m%1 m ON m.original_id = c.id"
-                         " WHERE m.import_id IS NULL)"
-                         " SELECT id FROM copies"_s.arg(*local),
-                         {int(Continuation::Kind::Transfer), QString::number(transfer.id)}));
-    while (rows.next())
-        ids.insert(rows.value(0).toLongLong());
-    return ids;
-}
-
-// Maps each of `failed`, which is sorted by ID, to a later transfer that may have replaced it.
-Result<std::map<TransferId, TransferId>> possibleReplacements(WriterPool &writers,
-                                                              const TransferStore &store,
-                                                              const std::vector<Transfer> &failed)
-{
-    std::map<std::pair<QString, MessageId>, std::vector<const Transfer *>> byMessage;
-    RETURN_IF_ERROR(writers.read([&](SqlConnection &connection) -> Result<void> {
-        for (const Transfer &transfer : failed) {
-            ASSIGN_OR_RETURN(const auto ids, messagesThatMayRepeat(connection, transfer));
-            for (const MessageId id : ids)
-                byMessage[{transfer.channelId, id}].push_back(&transfer);
-        }
+        connection.query(u"SELECT 1 FROM path_entry WHERE kind = ? AND reference = ?"
+                         " AND channel_id = ? AND message_id = ? AND metadata_id IS NULL"_s,
+                         {int(Continuation::Kind::Transfer), QString::number(transfer.id),
+                          transfer.channelId, transfer.channelMessageId}));
+    if (!rows.next())
         return {};
-    }));
-
-    std::map<TransferId, TransferId> replacements;
-    if (byMessage.empty())
-        return replacements;
-
-    for (TransferQuery query{.direction = Direction::Outbound};;) {
-        ASSIGN_OR_RETURN(const std::vector<Transfer> page, store.transfers(query));
-        if (page.empty() || page.front().id <= failed.front().id)
-            return replacements;
-
-        query.before = page.back().id;
-        for (const Transfer &later : page) {
-            const auto found = byMessage.find({later.channelId, later.channelMessageId});
-            if (found == byMessage.end())
-                continue;
-
-            // Two senders can share a profile, and an outage then fails a transfer of each.
-            const bool isOldFailure = std::ranges::count(found->second, later.id, &Transfer::id)
-                > 0;
-            for (const Transfer *earlier : found->second) {
-                const bool isOfAnotherSender = later.channelMessageId == earlier->channelMessageId
-                    && (later.profile != earlier->profile
-                        || (isOldFailure && later.size != earlier->size));
-                if (later.id > earlier->id && !isOfAnotherSender)
-                    replacements.emplace(earlier->id, later.id);
-            }
-        }
-    }
+    return Error{ErrorCode::Invalid,
+                 u"Its message %1 may have been sent again. If so, remove the transfer. "
+                 "Otherwise resubmit it by its ID"_s.arg(transfer.channelMessageId)};
 }
 
 } // namespace
@@ -220,16 +165,11 @@ Result<qint64> Outbound::resubmitFailed(const QString &profile)
         return each.error == canceledTransferError || resolved.contains(each.id);
     });
     std::ranges::sort(failed, {}, &Transfer::id);
-    ASSIGN_OR_RETURN(const auto replacements,
-                     possibleReplacements(m_options.writers, m_table.store(), failed));
-    const auto restartUnlessReplaced = [&](TransferId id) -> Result<void> {
-        if (!replacements.contains(id))
-            return restart(id, Resubmission::SameMessageId);
-        return Error{ErrorCode::Invalid,
-                     u"Its message may have been sent again as transfer %1. If so, remove "
-                     "transfer %2. If the two are different documents, resubmit it by its ID"_s
-                         .arg(replacements.at(id))
-                         .arg(id)};
+    const auto restartUnlessReplaced = [&](const Transfer &transfer) -> Result<void> {
+        RETURN_IF_ERROR(m_options.writers.read([&transfer](SqlConnection &connection) {
+            return checkThatResendsAreNoticed(connection, transfer);
+        }));
+        return restart(transfer.id, Resubmission::SameMessageId);
     };
 
     qint64 count = 0;
@@ -237,7 +177,7 @@ Result<qint64> Outbound::resubmitFailed(const QString &profile)
     for (const Transfer &transfer : failed) {
         if (problems.contains(transfer.profile))
             continue;
-        if (const Result<void> started = restartUnlessReplaced(transfer.id))
+        if (const Result<void> started = restartUnlessReplaced(transfer))
             ++count;
         else
             problems.emplace(

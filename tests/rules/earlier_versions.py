@@ -67,7 +67,6 @@ EXCEPTIONS = {
         "engine/channel/settings/outgoing_properties.cpp",
     ],
     "The fact was never recorded, so it can only be treated as unknown": [
-        "engine/as4/outbound.cpp",
         "engine/model/messaging/as4_summary.h",
         "engine/oie_server/server_records.h",
         "engine/runtime/deployed_versions.h",

@@ -7,10 +7,14 @@
 #include "engine/channel_xml/migration/earlier_settings.h"
 #include "engine/channel_xml/xml_tree.h"
 #include "engine/model/message/send_result.h"
+#include "engine/model/messaging/as4_summary.h"
 #include "engine/model/settings/broker_settings.h"
 #include "engine/store/config/sql_configuration_store.h"
 #include "engine/store/events/sql_event_store.h"
+#include "engine/store/load_queries.h"
+#include "engine/store/schema/schema.h"
 
+#include <QDataStream>
 #include <QDateTime>
 #include <QDir>
 #include <QFile>
@@ -153,7 +157,91 @@ Result<QJsonObject> convertJob(const Upgrade &upgrade, QJsonObject job)
     return job;
 }
 
+// Returns the destination whose connector map names `transfer`. A run in place has replaced that
+// map, and a copy of the message may have sent the same document, so both give NULL.
+Result<QVariant> destinationOfTransfer(const Upgrade &upgrade, const as4::Transfer &transfer)
+{
+    ASSIGN_OR_RETURN(const auto local,
+                     Schema::localChannelId(upgrade.connection, transfer.channelId));
+    if (!local)
+        return QVariant();
+    const QString id = QString::number(transfer.channelMessageId);
+    const QString selectCopies = u"SELECT id FROM d_m%1 WHERE import_id IS NULL"
+                                 " AND original_id IS NOT NULL"
+                                 " AND (id = %2 OR original_id = %2)"_s.arg(*local)
+                                     .arg(id);
+    ASSIGN_OR_RETURN(const auto copies, allRows(upgrade, selectCopies, 1));
+    if (!copies.empty())
+        return QVariant();
+
+    const ChannelRows channel{upgrade.connection, upgrade.codec, transfer.channelId, *local, {}};
+    auto messages = LoadQueries::withoutStages(channel, id);
+    if (!messages && messages.error().code == ErrorCode::Corrupt)
+        return QVariant();
+    if (!messages)
+        return messages.error();
+    for (const ConnectorMessage &row : (*messages)[transfer.channelMessageId].connectorMessages) {
+        if (row.connectorMap.value(u"as4Transfer"_s).toText().toLongLong() == transfer.id)
+            return QVariant(row.metaDataId);
+    }
+    return QVariant();
+}
+
+// Returns the unfinished and failed transfers of messages whose path has no destination for them.
+Result<std::vector<as4::Transfer>> transfersWithoutDestination(const Upgrade &upgrade)
+{
+    const QString select = u"SELECT id, content FROM as4_transfer t WHERE direction = %1"
+                           " AND (expires = 0 OR state = %2) AND NOT EXISTS (SELECT 1"
+                           " FROM path_entry WHERE kind = %3 AND reference = CAST(t.id AS TEXT)"
+                           " AND (metadata_id IS NOT NULL OR resolved_by IS NOT NULL))"
+                           " ORDER BY id"_s.arg(int(as4::Direction::Outbound))
+                               .arg(int(as4::TransferState::Failed))
+                               .arg(int(Continuation::Kind::Transfer));
+    ASSIGN_OR_RETURN(QSqlQuery rows, upgrade.connection.query(select));
+    std::vector<as4::Transfer> transfers;
+    while (rows.next()) {
+        const auto identity = RowIdentity::as4Row(u"transfer"_s, rows.value(0).toLongLong());
+        const auto record = upgrade.codec.decode(rows.value(1).toByteArray(), identity);
+        QDataStream stream(record ? *record : QByteArray());
+        as4::Transfer transfer;
+        if (as4::readSummary(stream, transfer) && transfer.channelMessageId > 0)
+            transfers.push_back(std::move(transfer));
+    }
+    return transfers;
+}
+
 } // namespace
+
+Result<void> addDestinationsOfTransfers(const Upgrade &upgrade)
+{
+    ASSIGN_OR_RETURN(const auto transfers, transfersWithoutDestination(upgrade));
+    QStringList unknown;
+    for (const as4::Transfer &transfer : transfers) {
+        ASSIGN_OR_RETURN(const QVariant destination, destinationOfTransfer(upgrade, transfer));
+        const bool hasFailed = transfer.state == as4::TransferState::Failed;
+        const MessageOutcome outcome = hasFailed ? MessageOutcome::Failed : MessageOutcome::Waiting;
+        RETURN_IF_ERROR(upgrade.connection.query(
+            u"INSERT INTO path_entry (kind, reference, channel_id, message_id, outcome)"
+            " VALUES (?, ?, ?, ?, ?) ON CONFLICT DO NOTHING"_s,
+            {int(Continuation::Kind::Transfer), QString::number(transfer.id), transfer.channelId,
+             transfer.channelMessageId, int(storedOutcome(outcome))}));
+        if (destination.isNull()) {
+            unknown << QString::number(transfer.id);
+            continue;
+        }
+        RETURN_IF_ERROR(upgrade.connection.query(
+            u"UPDATE path_entry SET metadata_id = ? WHERE kind = ? AND reference = ?"
+            " AND channel_id = ? AND message_id = ?"_s,
+            {destination, int(Continuation::Kind::Transfer), QString::number(transfer.id),
+             transfer.channelId, transfer.channelMessageId}));
+    }
+    if (unknown.isEmpty())
+        return {};
+    return tellUser(
+        upgrade,
+        u"It is not known whether the messages of these AS4 transfers have been sent "
+        "again: %1. Remove each failed one, or resubmit it by its ID"_s.arg(unknown.join(u", "_s)));
+}
 
 Result<void> removeDefaultBrokerLimits(const Upgrade &upgrade)
 {

@@ -2,7 +2,7 @@
 #pragma once
 
 /// \file
-/// The migrations to schema version 18, which convert configuration and change no table.
+/// The migrations to schema version 18, which convert stored values and change no table.
 ///
 /// Call them in a transaction, on the connection's thread. They leave damaged values as they are,
 /// and fail with Io, Busy or Corrupt.
@@ -11,6 +11,9 @@
 
 namespace millrace {
 
+/// Adds the open AS4 transfers of versions 1.0 and 1.1 to the paths of their messages, with their
+/// destinations. One whose destination stays unknown is not resubmitted together with others.
+Result<void> addDestinationsOfTransfers(const Upgrade &upgrade);
 /// Removes the limits that version 1.0 gave each queue and topic by itself.
 Result<void> removeDefaultBrokerLimits(const Upgrade &upgrade);
 /// Disables the channels that version 1.0 imported without the scripts that they refer to. They

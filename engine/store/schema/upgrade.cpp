@@ -177,6 +177,7 @@ constexpr auto migrations = std::to_array<Migration>({
     {14, alterTables<14>},
     {15, alterTables<15>},
     {17, alterTables<17>},
+    {18, addDestinationsOfTransfers},
     {18, removeDefaultBrokerLimits},
     {18, disableChannelsWithoutScripts},
     {18, storeOutputLocations},

@@ -192,11 +192,17 @@ def a_failed_transfer_is_the_outcome_of_its_message(box):
     expect((failed(), unresolved()), ([], 0))
 
 
-def make_transfers_old(box):
-    """Stops the engine, and removes what version 1.1 did not record of its two failed transfers."""
+# What each version did not record of its failed transfers.
+AS_IN_1_0 = "DELETE FROM path_entry"
+AS_IN_1_1 = "UPDATE path_entry SET metadata_id = NULL, resolved_by = NULL"
+
+
+def make_transfers_old(box, statement):
+    """Stops the engine. `statement` must change the rows of both failed transfers."""
     box.engine.stop()
     with contextlib.closing(sqlite3.connect(box.data / "millrace.db")) as database, database:
-        expect(database.execute("UPDATE path_entry SET metadata_id = NULL").rowcount, 2)
+        expect(database.execute(statement).rowcount, 2)
+        database.execute("UPDATE schema_version SET version = 17")
 
 
 def with_destination_of(second, file, **settings):
@@ -210,8 +216,8 @@ def with_destination_of(second, file, **settings):
     return file
 
 
-def with_failures_of_version_1_1(box, second):
-    """Returns a sender with two of them. Its channel gains the destination of the file `second`."""
+def with_two_failures(box):
+    """Returns a sender whose next transfers succeed."""
     sender, receiver = Partner.pair(box)
     connect(sender, receiver, SPLIT, "push", action="Wrong")
     with mock.patch.dict(REMOVES_ATTACHMENTS, clear=True):
@@ -221,15 +227,32 @@ def with_failures_of_version_1_1(box, second):
         drop(sender, digests, 10)
     until(lambda: len(sender.transfers("state=failed")) == 2, "the failures")
     connect(sender, receiver, SPLIT, "push")
-    make_transfers_old(box)
-    box.serve(with_destination_of(second, box.folder / "out.xml"))
     return sender
 
 
+def resend(sender, message, *options):
+    sender.run("reprocess", "--channel", "out", "--id", message, "--resend", *options)
+
+
 @check
-def a_transfer_of_version_1_1_is_held_after_a_resend_to_one_of_two_senders(box):
-    sender = with_failures_of_version_1_1(box, box.folder / "out.xml")
-    sender.run("reprocess", "--channel", "out", "--id", 1, "--resend", "--destination", 1)
+def a_transfer_of_version_1_0_is_resolved_by_a_resend_to_one_of_two_senders(box):
+    sender, file = with_two_failures(box), box.folder / "out.xml"
+    make_transfers_old(box, AS_IN_1_0)
+    box.serve(with_destination_of(file, file))
+    resend(sender, 1, "--destination", 1)
+    expect(sender.lines("as4", "resubmit-failed"), [{"resubmitted": 1}])
+    expect([each["id"] for each in sender.transfers("state=failed")], [1])
+    assert "Workspace upgraded" not in box.output("events")
+
+
+@check
+def a_transfer_of_version_1_1_is_held_if_its_message_was_resent(box):
+    sender = with_two_failures(box)
+    resend(sender, 1)
+    until(lambda: len(sender.transfers("state=acknowledged")) == 1, "the receipt")
+    make_transfers_old(box, AS_IN_1_1)
+    box.serve(box.folder / "out.xml")
+    expect(box.output("events").count("have been sent again: 1."), 1)
     sender.run("as4", "resubmit-failed", code=1)
     expect([each["id"] for each in sender.transfers("state=failed")], [1, 2])
     sender.run("as4", "remove", 1)
@@ -246,16 +269,18 @@ def a_transfer_of_version_1_1_is_not_held_by_another_document_of_its_message(box
     drop(sender, {}, 10)
     until(lambda: len(sender.transfers("state=failed")) == 2, "the failures")
     connect(sender, receiver, SPLIT, "push")
-    make_transfers_old(box)
+    make_transfers_old(box, AS_IN_1_1)
     box.serve(file)
     expect(sender.lines("as4", "resubmit-failed"), [{"resubmitted": 2}])
 
 
 @check
 def a_transfer_of_version_1_1_is_resolved_by_a_resend_to_the_as4_sender(box):
-    sender = with_failures_of_version_1_1(box, box.channel("other"))
+    sender = with_two_failures(box)
+    make_transfers_old(box, AS_IN_1_1)
+    box.serve(with_destination_of(box.channel("other"), box.folder / "out.xml"))
     for each in 1, 2:
-        sender.run("reprocess", "--channel", "out", "--id", each, "--resend", "--destination", each)
+        resend(sender, each, "--destination", each)
     expect([each["outcome"] for each in box.engine.messages("out")][1], "failed")
     expect(sender.lines("as4", "resubmit-failed"), [{"resubmitted": 1}])
 
