@@ -236,6 +236,7 @@ add_postgres_test(key_rotation e2e/security e2e/security/key_rotation.py --shim 
 add_postgres_test(shared_content e2e/storage e2e/storage/shared_content.py --sample in_production)
 add_postgres_test(lifecycle e2e/operations e2e/operations/lifecycle.py --only halt_cancels_a_query)
 
+add_interop_test(broken_links --points 2 --without mariadb smb)
 add_interop_test(broker_command)
 add_interop_test(broker_proton NEEDS broker_host)
 add_interop_test(curl)

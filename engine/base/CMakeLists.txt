@@ -6,11 +6,13 @@ millrace_add_module(millrace_base
     PRIVATE_DEPENDS
         spdlog::spdlog
         PkgConfig::libcrypto
+        ${CMAKE_DL_LIBS}
     SOURCES
         abandoned_thread.cpp
         actor.cpp
         blob.cpp
         budget.cpp
+        call_watch.cpp
         check.cpp
         cron_schedule.cpp
         durable_file.cpp
@@ -21,10 +23,12 @@ millrace_add_module(millrace_base
         ordered_tasks.cpp
         path_map.cpp
         private_files.cpp
+        progress_clock.cpp
         regular_file.cpp
         renderer.cpp
         secret_key.cpp
         side_thread.cpp
+        supervised_thread.cpp
         target_file.cpp
         thread_name.cpp
         worker_pool.cpp

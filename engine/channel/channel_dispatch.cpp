@@ -291,6 +291,7 @@ Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission,
 {
     const ThreadName name(dispatchThreadName(m_compiled));
     const Budget::Suspension suspension; // The caller may be a script of another channel.
+    const ProgressClock::Scope notTheCallers; // A poll or a send is not stalled by this channel.
     ASSIGN_OR_RETURN(const auto admitted, admit(admission));
 
     std::optional<WorkList::Scope> waiting(std::in_place, *m_compiled.work,

@@ -204,8 +204,6 @@ std::map<QString, QString> libpqParameters(const std::map<QString, QString> &pro
             serverOptions += u" -c search_path="_s + value;
         else if (name == "readOnly"_L1)
             serverOptions += u" -c default_transaction_read_only="_s + value;
-        else if (name == "socketTimeout"_L1)
-            serverOptions += u" -c statement_timeout=%1s"_s.arg(value);
     }
 
     if (requiresTls) // As in the Java driver, an explicit sslmode takes precedence.

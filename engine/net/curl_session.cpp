@@ -2,15 +2,39 @@
 #include "engine/net/curl_session.h"
 
 #include "engine/base/literals.h"
+#include "engine/base/stoppable_sleep.h"
 
 #include <openssl/ssl.h>
 
 #include <algorithm>
+#include <thread>
 #include <utility>
+
+#include <sys/socket.h>
 
 namespace millrace {
 
-CurlSession::CurlSession()
+namespace {
+
+// Shuts the sockets of `watch` down at its timeout, which it then stores in `expiry`. The thread is
+// not joinable if the system allows no more.
+std::jthread startCurlWatchdog(CallWatch &watch, Result<void> &expiry)
+{
+    try {
+        return std::jthread([&watch, &expiry](const std::stop_token &stop) {
+            while (expiry && sleepUnlessStopped(std::chrono::milliseconds(50), stop))
+                expiry = watch.check();
+            if (!expiry)
+                watch.shutDown();
+        });
+    } catch (const std::system_error &) {
+        return {};
+    }
+}
+
+} // namespace
+
+CurlSession::CurlSession(Blocking blocking) : m_blocking(blocking)
 {
     static const CURLcode initialized = curl_global_init(CURL_GLOBAL_DEFAULT);
     if (initialized != CURLE_OK)
@@ -21,8 +45,26 @@ CurlSession::CurlSession()
 
 CurlSession::~CurlSession()
 {
+    Result<void> expiry;
+    std::jthread watchdog;
+    if (m_blocking == Blocking::Sometimes && m_watch->hasSockets()) {
+        m_watch->setTimeout(std::chrono::milliseconds(100), CallWatch::Traffic::IsIgnored);
+        watchdog = startCurlWatchdog(*m_watch, expiry);
+        if (!watchdog.joinable())
+            m_watch->shutDown();
+    }
     curl_easy_cleanup(m_easy);
     curl_multi_cleanup(m_multi);
+}
+
+int CurlSession::onClose(void *self, curl_socket_t socket)
+{
+    FileDescriptor closing(socket);
+    if (std::optional<FileDescriptor> &lingering = static_cast<CurlSession *>(self)->m_lingering) {
+        ::shutdown(socket, SHUT_WR);
+        *lingering = std::move(closing);
+    }
+    return 0;
 }
 
 CurlTransfer::CurlTransfer(CurlSession &session, const QByteArray &url, const char *protocols)
@@ -42,10 +84,15 @@ CurlTransfer::CurlTransfer(CurlSession &session, const QByteArray &url, const ch
     set(CURLOPT_XFERINFOFUNCTION, &onProgress);
     set(CURLOPT_XFERINFODATA, this);
     set(CURLOPT_NOPROGRESS, 0L);
+    set(CURLOPT_CLOSESOCKETFUNCTION, &CurlSession::onClose);
+    set(CURLOPT_CLOSESOCKETDATA, &session);
+    session.m_watch->reopen();
+    session.m_watch->setTimeout({});
 }
 
 CurlTransfer::~CurlTransfer()
 {
+    m_session.m_lingering.reset();
     if (m_session.m_easy)
         curl_easy_reset(m_session.m_easy); // The options point into this object.
     for (curl_slist *list : m_lists)
@@ -95,6 +142,20 @@ void CurlTransfer::setTls(const SharedTls &tls)
     setText(CURLOPT_CAPATH, "/dev/null/" + QByteArray::number(quintptr(tls.get())));
 }
 
+void CurlTransfer::noteActivity()
+{
+    m_wasConnected = true;
+    m_session.m_watch->setTimeout(m_idleTimeout);
+}
+
+bool CurlTransfer::usesTls13() const
+{
+    const curl_tlssessioninfo *info = nullptr;
+    curl_easy_getinfo(m_session.m_easy, CURLINFO_TLS_SSL_PTR, &info);
+    return info && info->backend == CURLSSLBACKEND_OPENSSL && info->internals
+        && SSL_version(static_cast<const SSL *>(info->internals)) >= TLS1_3_VERSION;
+}
+
 CURLcode CurlTransfer::onTlsContext(CURL *, void *native, void *tls)
 {
     // Many servers end a response that has no length by closing without close_notify. Java and
@@ -117,9 +178,12 @@ int CurlTransfer::onProgress(void *self, curl_off_t, curl_off_t received, curl_o
     auto &transfer = *static_cast<CurlTransfer *>(self);
     if (std::exchange(transfer.m_transferredBytes, received + sent) != received + sent)
         transfer.noteActivity();
-    // libcurl blocks during some steps of SMTP, where only this callback can interrupt it.
+    // While libcurl blocks, only this callback runs on the caller's thread.
     bool aborts = true;
-    transfer.runGuarded([&] { aborts = transfer.m_cancellation.isRequested(); });
+    transfer.runGuarded([&] {
+        (void)transfer.m_session.m_watch->check(); // Passes the progress on.
+        aborts = transfer.m_cancellation.isRequested();
+    });
     return aborts ? 1 : 0;
 }
 
@@ -170,7 +234,13 @@ Result<void> CurlTransfer::perform(const Cancellation &cancellation)
         return error();
     m_cancellation = cancellation;
     Result<void> done;
-    runGuarded([&] { done = waitUntilDone(); });
+    const CallWatch::Scope watched(*m_session.m_watch);
+    const bool mayBlock = m_session.m_blocking == CurlSession::Blocking::Sometimes;
+    runGuarded([&] { done = mayBlock ? waitWithWatchdog() : waitUntilDone(); });
+    const bool isInterrupted = m_code == CURLE_OPERATION_TIMEDOUT
+        || m_code == CURLE_ABORTED_BY_CALLBACK || m_exception;
+    if (isInterrupted) // Nothing more is sent, and libcurl cannot wait for the reply to a logout.
+        m_session.m_watch->shutDown();
     // This closes the connection if the transfer is incomplete.
     curl_multi_remove_handle(m_session.m_multi, m_session.m_easy);
     if (m_exception)
@@ -178,9 +248,25 @@ Result<void> CurlTransfer::perform(const Cancellation &cancellation)
     return done;
 }
 
+// To libcurl, a socket that was shut down looks like the fault of the peer.
+Result<void> CurlTransfer::waitWithWatchdog()
+{
+    CallWatch &watch = *m_session.m_watch;
+    const std::stop_callback interrupt(m_cancellation.token, [&watch] { watch.shutDown(); });
+    Result<void> expiry;
+    std::jthread watchdog = startCurlWatchdog(watch, expiry);
+    if (!watchdog.joinable())
+        return Error{ErrorCode::Io, u"the system allows no more threads"_s};
+    const Result<void> done = waitUntilDone();
+    watchdog = {};
+    if (done || !watch.isShutDown())
+        return done;
+    m_code = expiry ? CURLE_ABORTED_BY_CALLBACK : CURLE_OPERATION_TIMEDOUT;
+    return expiry ? error() : expiry;
+}
+
 Result<void> CurlTransfer::waitUntilDone()
 {
-    using std::chrono::milliseconds;
     CURLM *const multi = m_session.m_multi;
     const std::stop_callback wake(m_cancellation.token, [multi] { curl_multi_wakeup(multi); });
     for (;;) {
@@ -195,17 +281,12 @@ Result<void> CurlTransfer::waitUntilDone()
             m_code = CURLE_ABORTED_BY_CALLBACK;
             return error();
         }
-        milliseconds wait(m_cancellation.poll ? 50 : 1000);
-        if (m_lastActivity && m_idleTimeout.count() > 0) {
-            const auto left = *m_lastActivity + m_idleTimeout - Clock::now();
-            wait = std::min(wait, std::chrono::ceil<milliseconds>(left));
-        }
-        if (wait.count() <= 0) {
+        if (const Result<void> mayGoOn = m_session.m_watch->check(); !mayGoOn) {
             m_code = CURLE_OPERATION_TIMEDOUT;
-            return Error{ErrorCode::Timeout,
-                         u"the peer sent no data for %1 ms"_s.arg(m_idleTimeout.count())};
+            return mayGoOn;
         }
-        curl_multi_poll(multi, nullptr, 0, int(wait.count()), nullptr);
+        const bool mustLookOften = m_cancellation.poll || m_idleTimeout.count() > 0;
+        curl_multi_poll(multi, nullptr, 0, mustLookOften ? 50 : 1000, nullptr);
     }
 }
 

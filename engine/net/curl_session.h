@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/call_watch.h"
 #include "engine/base/result.h"
 #include "engine/model/workspace/endpoint_gate.h"
 #include "engine/net/cancellation.h"
+#include "engine/net/socket.h"
 #include "engine/net/tls.h"
 
 #include <QByteArrayList>
@@ -25,7 +27,11 @@ namespace millrace {
 class CurlSession
 {
 public:
-    CurlSession();
+    /// libcurl blocks in some steps of FTP and SMTP, so a thread has to watch their transfers.
+    enum class Blocking { Never, Sometimes };
+
+    explicit CurlSession(Blocking blocking = Blocking::Never);
+    /// Waits only briefly for the reply to a logout.
     ~CurlSession();
     CurlSession(const CurlSession &) = delete;
     CurlSession &operator=(const CurlSession &) = delete;
@@ -33,6 +39,11 @@ public:
 private:
     friend class CurlTransfer;
 
+    static int onClose(void *self, curl_socket_t socket);
+
+    const Blocking m_blocking;
+    const std::shared_ptr<CallWatch> m_watch = std::make_shared<CallWatch>();
+    std::optional<FileDescriptor> m_lingering; ///< Set during CurlTransfer::setLingering().
     CURLM *m_multi = nullptr;
     CURL *m_easy = nullptr;
     std::set<SharedTls> m_tlsContexts; ///< Those that cached connections may have been made with.
@@ -70,8 +81,13 @@ public:
     void setGate(const EndpointGate &gate) { m_gate = gate; }
     /// Limits how long the peer may be inactive once connected. Zero, the default, means no limit.
     void setIdleTimeout(std::chrono::milliseconds timeout) { m_idleTimeout = timeout; }
-    /// Restarts the idle timeout. Body data does so automatically.
-    void noteActivity() { m_lastActivity = Clock::now(); }
+    /// Starts the idle timeout, also before a connection is made. Traffic restarts it.
+    void noteActivity();
+    /// Makes the socket that libcurl closes last stay open for reading until the transfer is over.
+    /// If a closed socket gets data, such as a TLS session ticket, the kernel drops what is unsent.
+    void setLingering() { m_session.m_lingering.emplace(); }
+    /// Returns whether the first connection uses TLS 1.3 or later. Call it from a callback.
+    bool usesTls13() const;
 
     /// Runs `work` for a libcurl callback, which no exception may leave. Returns false if it threw;
     /// the callback must then abort the transfer, and perform() rethrows the exception.
@@ -92,18 +108,17 @@ public:
     /// Returns libcurl's reason for a failure.
     CURLcode code() const { return m_code; }
     /// Returns whether a connection was made, including any TLS handshake.
-    bool wasConnected() const { return m_lastActivity.has_value(); }
+    bool wasConnected() const { return m_wasConnected; }
     /// Returns the server's last status code, or 0.
     int responseCode() const;
 
 private:
-    using Clock = std::chrono::steady_clock;
-
     static CURLcode onTlsContext(CURL *, void *native, void *tls);
     static int onConnected(void *self, char *, char *, int, int);
     static int onProgress(void *self, curl_off_t, curl_off_t received, curl_off_t, curl_off_t sent);
     void rejectNul(const QByteArray &text);
     Result<void> passGate();
+    Result<void> waitWithWatchdog();
     Result<void> waitUntilDone();
     Error error() const;
 
@@ -114,7 +129,7 @@ private:
     std::exception_ptr m_exception;
     std::vector<curl_slist *> m_lists;
     std::chrono::milliseconds m_idleTimeout{0};
-    std::optional<Clock::time_point> m_lastActivity; ///< Unset until connected.
+    bool m_wasConnected = false;
     curl_off_t m_transferredBytes = 0;
     CURLcode m_code = CURLE_OK;
     char m_errorText[CURL_ERROR_SIZE] = "";

@@ -9,11 +9,9 @@
 
 #include <algorithm>
 #include <limits>
-#include <mutex>
 #include <optional>
 
 #include <arpa/inet.h>
-#include <fcntl.h>
 #include <ifaddrs.h>
 #include <net/if.h>
 #include <sys/socket.h>
@@ -101,11 +99,11 @@ public:
             ? std::min(long(server.timeout.count()), longest)
             : longest;
         m_transfer.set(CURLOPT_CONNECTTIMEOUT_MS, millis);
-        m_transfer.set(CURLOPT_SERVER_RESPONSE_TIMEOUT, (millis + 999) / 1000);
+        // That limit would also count the time in which the mail is still on its way.
+        m_transfer.set(CURLOPT_SERVER_RESPONSE_TIMEOUT, longest / 1000);
         m_transfer.setIdleTimeout(server.timeout);
         m_transfer.set(CURLOPT_FORBID_REUSE, 1L); // Sends QUIT while the timeouts still apply.
         m_transfer.set(CURLOPT_SOCKOPTFUNCTION, &onSocket);
-        m_transfer.set(CURLOPT_SOCKOPTDATA, this);
         m_transfer.set(CURLOPT_HEADERFUNCTION, &onReply);
         m_transfer.set(CURLOPT_HEADERDATA, this);
     }
@@ -139,18 +137,9 @@ public:
 private:
     Result<void> perform(const Cancellation &cancellation)
     {
-        // libcurl blocks for the last two replies, and notices a stop only once per second.
-        const std::stop_callback interrupt(cancellation.token, [this] {
-            const std::lock_guard lock(m_mutex);
-            for (const FileDescriptor &socket : m_sockets)
-                ::shutdown(socket.get(), SHUT_RDWR);
-        });
-
         const Result<void> done = m_transfer.perform(cancellation);
         if (m_isAccepted) // libcurl insists on a complete reply with code 250.
             return {};
-        if (!done && cancellation.token.stop_requested())
-            return Error{ErrorCode::Stopped, u"the transfer was interrupted"_s};
         if (m_isLoginMissing)
             return Error{ErrorCode::Io, u"the server offers no login; it may require STARTTLS"_s};
 
@@ -182,16 +171,11 @@ private:
         return dialog.m_isLoginMissing ? CURL_PREREQFUNC_ABORT : CURL_PREREQFUNC_OK;
     }
 
-    static int onSocket(void *self, curl_socket_t socket, curlsocktype)
+    static int onSocket(void *, curl_socket_t socket, curlsocktype)
     {
-        auto &dialog = *static_cast<SmtpDialog *>(self);
         const int on = 1; // A fixed local port is still in TIME_WAIT from the previous mail.
         setsockopt(socket, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
-        const bool isKept = dialog.m_transfer.runGuarded([&] {
-            const std::lock_guard lock(dialog.m_mutex);
-            dialog.m_sockets.push_back(FileDescriptor(fcntl(socket, F_DUPFD_CLOEXEC, 0)));
-        });
-        return isKept ? CURL_SOCKOPT_OK : CURL_SOCKOPT_ERROR;
+        return CURL_SOCKOPT_OK;
     }
 
     static size_t onReply(char *line, size_t, size_t size, void *self)
@@ -256,9 +240,6 @@ private:
         return size_t(length);
     }
 
-    std::mutex m_mutex;
-    // Duplicates, which stay valid when libcurl closes its own. Guarded by m_mutex.
-    std::vector<FileDescriptor> m_sockets;
     QByteArrayView m_unsent;
     QString m_refusal;
     std::optional<QByteArray> m_challenge; // The last one of the login, decoded.
@@ -272,7 +253,7 @@ private:
     bool m_awaitsVerdict = false; // The next reply answers the content.
     bool m_isAccepted = false;
     SendResult m_failure = SendResult::NotSent;
-    CurlSession m_session;
+    CurlSession m_session{CurlSession::Blocking::Sometimes};
     CurlTransfer m_transfer;
 };
 

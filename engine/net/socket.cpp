@@ -2,6 +2,7 @@
 #include "engine/net/socket.h"
 
 #include "engine/base/literals.h"
+#include "engine/base/progress_clock.h"
 #include "engine/base/side_thread.h"
 #include "engine/base/thread_name.h"
 
@@ -283,8 +284,10 @@ SocketOutcome Socket::waitFor(short events, Timeout timeout, const StopSignal &s
         const int ready = ::poll(descriptors, 2, wait);
         if (ready == 0)
             return SocketOutcome::TimedOut;
-        if (ready > 0 && descriptors[1].revents == 0)
+        if (ready > 0 && descriptors[1].revents == 0) {
+            ProgressClock::note();
             return SocketOutcome::Done;
+        }
         if (ready < 0 && errno != EINTR)
             return failed();
     }

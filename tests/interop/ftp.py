@@ -357,6 +357,17 @@ def a_daily_poll_takes_a_file_that_is_listed_differently(box, server):
     expect(files.received(box), ["whole"])
 
 
+def a_shorter_file_is_a_failed_upload(box, server):
+    server.start()
+    box.serve(server.writer(queueEnabled=False), server.writer("queued"))
+    box.send("writer", b"short.2=123")
+    box.send("writer", b"collected=123")
+    box.send("queued", b"empty.0=123")  # A retry could deliver it again each time.
+    box.wait_for("queued", error=1)
+    expect(outcomes(box, "writer"), [("ERROR", 0), ("SENT", 0)])
+    expect(server.names(), {"out/empty.0"})
+
+
 def requires_a_valid_certificate(box, server):
     good = server.certificate
     box.serve(server.writer())
@@ -396,6 +407,7 @@ files.check_server(
         warns_if_reading_back_removes_the_file,
         a_refused_upload_owns_no_file,
         a_failed_rename_is_not_retried,
+        a_shorter_file_is_a_failed_upload,
         a_daily_poll_takes_a_file_that_is_listed_differently,
         *whole.SLOW_WRITERS,
         *whole.NAMES,

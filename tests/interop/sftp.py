@@ -38,6 +38,9 @@ class Files(asyncssh.SFTPServer):
     def write(self, file, offset, data):
         fault(offset)
         return super().write(file, offset, data)
+    def stat(self, path):
+        if os.path.exists("hidden"): raise asyncssh.SFTPError(int(open("hidden").read()), "hidden")
+        return super().stat(path)
     def remove(self, path):
         if getattr(self, "is_denied", False):
             os.remove("denied")
@@ -121,6 +124,7 @@ def reads_whole_files_despite_faults(box, server):
 
 def a_refused_part_leaves_no_gap(box, server):
     (box.folder / "fault").touch()
+    server.put("out/a", [b"old"])
     server.start()
     box.serve(server.writer(), server.writer("appending", outputAppend=True))
     content = b"a=" + LONG.encode()
@@ -134,6 +138,44 @@ def a_refused_part_leaves_no_gap(box, server):
     box.send("appending", content)
     box.wait_for("appending", sent=1)
     expect(server.get("out/a"), content * 2)
+
+
+WRITE_MODES = {
+    "append": {"outputAppend": True},
+    "replace": {},
+    "create": {"errorOnExists": True},
+    "temporary": {"temporary": True},
+}
+
+
+def a_failed_upload_leaves_no_file(box, server):
+    server.start()
+    box.serve(
+        *(server.writer(name, queueEnabled=False, **how) for name, how in WRITE_MODES.items())
+    )
+    (box.folder / "fault").touch()
+    for name in WRITE_MODES:
+        box.send(name, b"a=" + LONG.encode())
+        box.wait_for(name, error=1)
+        expect(server.names(), set())
+
+
+def writes_where_it_may_not_look(box, server):
+    (server.root / "out").mkdir()
+    server.start()
+    box.serve(
+        *(server.writer(name, queueEnabled=False, **how) for name, how in WRITE_MODES.items())
+    )
+    expected = {}
+    for status in 2, 3, 4:  # No such file, permission denied, failure.
+        (box.folder / "hidden").write_text(str(status))
+        for name in WRITE_MODES:
+            expected[f"out/{name}{status}"] = f"{name}{status}=1".encode()
+            box.send(name, f"{name}{status}=1".encode())
+    box.send("create", b"create2=other")
+    (box.folder / "fault").touch()
+    box.send("append", b"a=" + LONG.encode())
+    expect(server.files(), expected)
 
 
 def logs_in_with_putty_keys(box, server):
@@ -229,6 +271,8 @@ files.check_server(
         a_restored_workspace_knows_the_host_key,
         reads_whole_files_despite_faults,
         a_refused_part_leaves_no_gap,
+        a_failed_upload_leaves_no_file,
+        writes_where_it_may_not_look,
         logs_in_with_putty_keys,
         old_algorithms_and_other_options,
     ],

@@ -4,11 +4,14 @@
 #include "engine/base/thread_name.h"
 
 #include <map>
+#include <set>
 
 namespace millrace {
 
 WorkList::Scope::Scope(WorkList &list, const ChannelWork &work) : m_list(list)
 {
+    if (work.kind == ChannelWork::Kind::Sending)
+        m_sending.emplace(&m_progress);
     enter({.work = work});
 }
 
@@ -22,7 +25,8 @@ WorkList::Scope::Scope(WorkList &list, ThreadActivity::State state, MessageId me
 void WorkList::Scope::enter(ThreadActivity activity)
 {
     activity.thread = ThreadName::current();
-    Entry entry{std::move(activity), std::this_thread::get_id(), std::chrono::steady_clock::now()};
+    Entry entry{std::move(activity), std::this_thread::get_id(), std::chrono::steady_clock::now(),
+                &m_progress};
     const std::lock_guard lock(m_list.m_mutex);
     m_entry = m_list.m_entries.insert(m_list.m_entries.end(), std::move(entry));
 }
@@ -43,6 +47,17 @@ std::vector<ChannelWork> WorkList::runningFor(std::chrono::milliseconds duration
             running.push_back(entry.activity.work);
     }
     return running;
+}
+
+std::vector<MetaDataId> WorkList::stalledDestinations(ProgressClock::Clock::time_point now) const
+{
+    std::set<MetaDataId> stalled;
+    const std::lock_guard lock(m_mutex);
+    for (const Entry &entry : m_entries) {
+        if (entry.progress->isStalled(now))
+            stalled.insert(entry.activity.work.metaDataId);
+    }
+    return {stalled.begin(), stalled.end()};
 }
 
 std::vector<ThreadActivity> WorkList::activities() const

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/progress_clock.h"
 #include "engine/model/monitoring/thread_activity.h"
 
 #include <chrono>
 #include <list>
 #include <mutex>
+#include <optional>
 #include <thread>
 
 namespace millrace {
@@ -19,6 +21,7 @@ class WorkList
         ThreadActivity activity;
         std::thread::id thread;
         std::chrono::steady_clock::time_point began;
+        const ProgressClock *progress = nullptr;
     };
 
 public:
@@ -39,10 +42,14 @@ public:
 
         WorkList &m_list;
         std::list<Entry>::iterator m_entry;
+        ProgressClock m_progress;
+        std::optional<ProgressClock::Scope> m_sending;
     };
 
     /// Returns the stages that have been running for at least `duration`, oldest first.
     std::vector<ChannelWork> runningFor(std::chrono::milliseconds duration) const;
+    /// Returns the destinations that have a send which makes no progress; see ProgressClock.
+    std::vector<MetaDataId> stalledDestinations(ProgressClock::Clock::time_point now) const;
     /// Returns each thread's innermost activity, with the duration of its outermost one, oldest
     /// first. The channel ID is left empty.
     std::vector<ThreadActivity> activities() const;

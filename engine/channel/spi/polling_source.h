@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/progress_clock.h"
 #include "engine/channel/spi/poll_clock.h"
 #include "engine/channel/spi/poll_schedule.h"
 #include "engine/channel/spi/retrying_source.h"
@@ -31,6 +32,9 @@ public:
     void halt() final { stop(); }
     /// The source must not be started, and calls must not overlap.
     Result<void> pollOnRequest(const std::stop_token &stop) final;
+    bool isFailing() const override { return RetryingSource::isFailing() || isStalled(); }
+    /// Returns whether the running poll makes no progress; see ProgressClock. Thread-safe.
+    bool isStalled() const { return m_progress.isStalled(ProgressClock::Clock::now()); }
 
 protected:
     /// Performs one poll. An error is logged and reported once until it changes, and polling
@@ -60,6 +64,7 @@ private:
     QString m_text;
     QString m_failure; ///< The last poll's error without its durations, if it failed.
     bool m_failedAtInput = false; ///< The last poll reached its input, but failed nevertheless.
+    ProgressClock m_progress;
     std::jthread m_thread;
 };
 

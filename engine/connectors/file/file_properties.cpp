@@ -9,6 +9,7 @@
 #include "engine/connectors/shared_properties.h"
 #include "engine/connectors/tls_properties.h"
 #include "engine/model/secrets/credentials.h"
+#include "engine/net/files/remote_file_system.h"
 
 #include <QByteArrayList>
 
@@ -388,6 +389,8 @@ Result<void> checkScheme(const PropertyTree &properties)
         && prefix != "https://"_L1)
         return Error{ErrorCode::Invalid,
                      u"scheme must be FTP, S3 or WebDAV in secure mode, because TLS is enabled"_s};
+    if (isTlsEnabled(properties) && prefix == "ftp://"_L1)
+        RETURN_IF_ERROR(checkFtpsSupport({.isPassive = properties.flag("passive", true)}));
     RETURN_IF_ERROR(isRemote(properties) ? checkRemoteSettings(properties) : Result<void>());
     if (prefix == "smb://"_L1) // OIE accepts a URL as the move-to directory.
         return {};

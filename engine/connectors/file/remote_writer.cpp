@@ -44,6 +44,32 @@ bool isUnusableRemoteName(FileSystem &files, const QByteArray &folder, const QBy
     return false;
 }
 
+// Returns whether a failed write has left no more than a part of `file`, in a file of its own.
+bool isOwnFragment(RemoteFileSystem &files, const QByteArray &path, const FileUpload &file)
+{
+    const bool wasCreated = *file.opening == FileOpening::Created;
+    if (!wasCreated && !(file.isNew && *file.opening == FileOpening::Opened))
+        return false;
+    const Result<FileEntry> entry = files.entryAt(path);
+    if (!entry) // In a drop folder, only an exclusive create shows that the file is new.
+        return wasCreated && !files.isOutage(entry.error());
+    if (entry->isFolder || entry->state.size >= file.content.size())
+        return false;
+    if (file.mode != UploadMode::Append || entry->state.size == 0)
+        return true;
+    const Result<QByteArray> bytes = files.read(path, entry->state); // Others may append too.
+    return bytes && file.content.startsWith(*bytes);
+}
+
+// Returns whether the file is gone. After Corrupt, the server may have all of it.
+bool removeOwnFragment(RemoteFileSystem &files, const QByteArray &path, const FileUpload &file,
+                       const Error &error)
+{
+    return !file.usesTemporaryFile && error.code != ErrorCode::Corrupt
+        && RemoteFileSystem::mayTidyUpAfter(error) && isOwnFragment(files, path, file)
+        && files.remove(path);
+}
+
 Result<ValueMap> uploadFile(RemoteFileSystem &files, const QByteArray &path, const FileUpload &file,
                             SendResult &sendResult)
 {
@@ -54,6 +80,22 @@ Result<ValueMap> uploadFile(RemoteFileSystem &files, const QByteArray &path, con
         sendResult = std::max(sendResult, SendResult::Refused);
     else if (!*file.wasKeptOut)
         sendResult = std::max(sendResult, SendResult::MayHaveArrived);
+    return written;
+}
+
+// A file that was there before is never removed, although this cuts it off.
+Result<ValueMap> replaceFile(RemoteFileSystem &files, const QByteArray &path, FileUpload file,
+                             SendResult &sendResult)
+{
+    if (const bool writesInPlace = files.canAppend() && !file.usesTemporaryFile; writesInPlace) {
+        const Result<qint64> existing = files.sizeOf(path);
+        if (!existing && files.isOutage(existing.error()))
+            return existing.error();
+        file.isNew = !existing && existing.error().code == ErrorCode::NotFound;
+    }
+    const Result<ValueMap> written = uploadFile(files, path, file, sendResult);
+    if (!written)
+        removeOwnFragment(files, path, file, written.error());
     return written;
 }
 
@@ -231,10 +273,12 @@ Result<ValueMap> RemoteWriter::upload(RemoteFileSystem &files, const QByteArray 
     if (file.mode == UploadMode::Append)
         return append(files, path, file, message, sendResult);
     if (!choice.isExclusive)
-        return uploadFile(files, path, file, sendResult);
+        return replaceFile(files, path, file, sendResult);
 
     // A drop folder may never allow replacing a file, so the next attempt takes another name.
-    const Result<ValueMap> written = uploadClaimed(files, path, file, 0, message, sendResult);
+    FileUpload own = file;
+    own.isNew = true;
+    const Result<ValueMap> written = uploadClaimed(files, path, own, 0, message, sendResult);
     const bool isRefused = !written && *file.wasKeptOut && !files.isOutage(written.error());
     if (isRefused && files.entryAt(path)) {
         m_claims.remove(claimTarget(files, path));
@@ -251,7 +295,9 @@ Result<ValueMap> RemoteWriter::uploadClaimed(RemoteFileSystem &files, const QByt
     const QByteArray target = claimTarget(files, path);
     m_claims.add(target, message, offset, Blob(file.content));
     const Result<ValueMap> written = uploadFile(files, path, file, sendResult);
-    if (!written && written.error().code == ErrorCode::Conflict)
+    if (!written
+        && (written.error().code == ErrorCode::Conflict
+            || removeOwnFragment(files, path, file, written.error())))
         m_claims.remove(target);
     if (written || !*file.wasKeptOut)
         return written;
@@ -284,10 +330,12 @@ Result<ValueMap> RemoteWriter::create(RemoteFileSystem &files, const QByteArray 
         if (existing->state.size == 0)
             warnOfInterruptedWrite(file, "interrupted-write/empty"_code, path);
         file.mode = UploadMode::Replace;
-    } else if (files.isOutage(existing.error()) || existing.error().code == ErrorCode::Busy) {
+    } else if (files.isOutage(existing.error())
+               || (existing.error().code == ErrorCode::Busy && !files.createsExclusively())) {
         // A drop folder refuses the look instead, and then the exclusive write decides.
         return existing.error();
     }
+    file.isNew = true;
     return uploadClaimed(files, path, file, 0, message, sendResult);
 }
 
@@ -301,6 +349,8 @@ Result<ValueMap> RemoteWriter::append(RemoteFileSystem &files, const QByteArray 
         return existing.error();
 
     const qint64 size = existing ? *existing : 0; // A drop folder may hide its files.
+    file.earlierSize = existing ? std::optional(size) : std::nullopt;
+    file.isNew = !existing && existing.error().code == ErrorCode::NotFound;
     const QByteArray target = claimTarget(files, path);
     const std::optional<WriteClaims::Claim> own = m_claims.find(target, message);
     Result<WriteClaims::Progress> progress = WriteClaims::Progress::Foreign;
@@ -328,6 +378,7 @@ Result<ValueMap> RemoteWriter::append(RemoteFileSystem &files, const QByteArray 
 
     if (*progress == WriteClaims::Progress::Partial) {
         FileUpload rest = file;
+        rest.earlierSize = 0; // The size is checked below.
         rest.content = file.content.mid(size - own->offset);
         const Result<ValueMap> completed = uploadFile(files, path, rest, sendResult);
         if (!completed)

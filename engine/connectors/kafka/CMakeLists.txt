@@ -13,4 +13,5 @@ millrace_add_module(millrace_connector_kafka
         kafka_producer.cpp
         kafka_sender.cpp
         kafka_settings.cpp
+        supervised_consumer.cpp
 )

@@ -2,6 +2,7 @@
 #include "engine/connectors/kafka/kafka_client.h"
 
 #include "engine/base/literals.h"
+#include "engine/base/side_thread.h"
 #include "engine/connectors/tls_properties.h"
 
 #include <QFile>
@@ -13,6 +14,7 @@
 #include <span>
 
 #include <netdb.h>
+#include <sys/socket.h>
 
 namespace millrace::kafka {
 
@@ -103,13 +105,37 @@ struct Client::Callbacks
         Client &self = *static_cast<Client *>(opaque);
         const Result<HostAndPort> address = self.m_settings.gate.connectAddress(
             {QString::fromUtf8(node), QByteArray(service).toUShort()});
-        if (address) {
-            return getaddrinfo(address->host.toUtf8().constData(),
-                               QByteArray::number(address->port).constData(), hints, found);
-        }
+        if (address)
+            return lookUp(*address, *hints, found, *self.m_watch);
         const std::lock_guard lock(self.m_mutex);
         self.m_refusalOfGate = address.error().message;
         return EAI_FAIL;
+    }
+
+    // close() waits for this thread, which must therefore not wait for a name server.
+    static int lookUp(const HostAndPort &address, const addrinfo &hints, addrinfo **found,
+                      const CallWatch &watch)
+    {
+        using Answer = std::pair<int, Owned<addrinfo>>;
+        const auto ask = [address, hints]() -> Result<Answer> {
+            addrinfo *list = nullptr;
+            const int status = getaddrinfo(address.host.toUtf8().constData(),
+                                           QByteArray::number(address.port).constData(), &hints,
+                                           &list);
+            return Answer(status, Owned<addrinfo>(list, freeaddrinfo));
+        };
+        Result<Answer> answer =
+            SideThread(u"Resolver Thread"_s).call(ask, [&watch] { return watch.isShutDown(); });
+        if (!answer)
+            return EAI_AGAIN;
+        *found = answer->second.release();
+        return answer->first;
+    }
+
+    static int connect(int socket, const sockaddr *address, int size, const char *, void *opaque)
+    {
+        const CallWatch::Scope watched(*static_cast<Client *>(opaque)->m_watch);
+        return ::connect(socket, address, socklen_t(size)) == 0 ? 0 : errno;
     }
 
     static int verify(rd_kafka_t *, const char *, int32_t, int *error, int, const char *, size_t,
@@ -153,6 +179,8 @@ Result<void> Client::open(rd_kafka_type_t type, const ClientSettings &settings,
 {
     m_settings = settings;
     m_owner = owner;
+    CallWatch *const supervising = CallWatch::current();
+    m_watch = supervising ? supervising->shared_from_this() : std::make_shared<CallWatch>();
     QTemporaryFile chain;
     Properties all = settings.tuning; // Merging keeps the values that are already there.
     all.merge(properties);
@@ -172,6 +200,7 @@ Result<void> Client::open(rd_kafka_type_t type, const ClientSettings &settings,
     }
     rd_kafka_conf_set_opaque(conf.get(), this);
     rd_kafka_conf_set_resolve_cb(conf.get(), &Callbacks::resolve);
+    rd_kafka_conf_set_connect_cb(conf.get(), &Callbacks::connect);
     rd_kafka_conf_set_error_cb(conf.get(), &Callbacks::noteError);
     rd_kafka_conf_set_log_cb(conf.get(),
                              [](const rd_kafka_t *, int, const char *, const char *) {});
@@ -190,8 +219,10 @@ Result<void> Client::open(rd_kafka_type_t type, const ClientSettings &settings,
 
 void Client::close()
 {
-    if (m_handle)
-        rd_kafka_destroy(std::exchange(m_handle, nullptr));
+    if (!m_handle)
+        return;
+    m_watch->shutDown();
+    rd_kafka_destroy(std::exchange(m_handle, nullptr));
 }
 
 Result<Owned<const rd_kafka_metadata_t>> Client::metadata(const QString &topic,

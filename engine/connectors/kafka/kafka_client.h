@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "engine/base/call_watch.h"
 #include "engine/connectors/kafka/kafka_record.h"
 #include "engine/connectors/kafka/kafka_settings.h"
 
@@ -33,10 +34,10 @@ public:
     using Configure = std::function<void(rd_kafka_conf_t *)>;
     /// Creates the handle, which connects in the background. The tuning of `settings` overrides
     /// `properties`. Fails with Invalid, or with Unsupported for TLS settings that librdkafka
-    /// lacks.
+    /// lacks. The sockets are added to CallWatch::current(), if there is one.
     Result<void> open(rd_kafka_type_t type, const ClientSettings &settings, Properties properties,
                       void *owner = nullptr, const Configure &configure = {});
-    /// Closes all connections, and waits for librdkafka's threads.
+    /// Shuts all connections down, and waits for librdkafka's threads.
     void close();
 
     /// Returns null unless the client is open.
@@ -69,6 +70,7 @@ private:
     struct Callbacks;
 
     ClientSettings m_settings; ///< Constant while open.
+    std::shared_ptr<CallWatch> m_watch; ///< Likewise.
     void *m_owner = nullptr;
     rd_kafka_t *m_handle = nullptr;
 

@@ -8,8 +8,8 @@
 #include "engine/base/thread_name.h"
 #include "engine/channel/spi/decoded_text.h"
 #include "engine/channel/spi/retrying_source.h"
-#include "engine/connectors/kafka/kafka_consumer.h"
 #include "engine/connectors/kafka/kafka_descriptor.h"
+#include "engine/connectors/kafka/supervised_consumer.h"
 #include "engine/connectors/shared_properties.h"
 #include "engine/model/values/multi_map.h"
 
@@ -158,7 +158,7 @@ private:
         using kafka::Consumer;
         if (!isFailing())
             context().connectionChanged(ConnectionState::Connecting, endpoint());
-        Consumer consumer(m_subscription);
+        kafka::SupervisedConsumer consumer(m_subscription, context().haltToken());
         RETURN_IF_ERROR(consumer.open(m_settings));
 
         // While one leader is unreachable, records of other partitions still arrive.
@@ -188,7 +188,7 @@ private:
         return {};
     }
 
-    Result<void> take(kafka::Consumer &consumer, const kafka::Record &record,
+    Result<void> take(kafka::SupervisedConsumer &consumer, const kafka::Record &record,
                       const std::stop_token &stop)
     {
         setWorking(ConnectionState::Receiving, {});
@@ -294,8 +294,8 @@ private:
     }
 
     // Each gap is stored as a failed message first, so that it stays visible until it is resolved.
-    Result<void> continueBehind(kafka::Consumer &consumer, const kafka::Consumer::Gaps &gaps,
-                                const std::stop_token &stop)
+    Result<void> continueBehind(kafka::SupervisedConsumer &consumer,
+                                const kafka::Consumer::Gaps &gaps, const std::stop_token &stop)
     {
         for (const auto &[missing, oldest] : gaps) {
             RawMessage failed = envelopeOf({missing});
@@ -337,7 +337,7 @@ private:
         }
     }
 
-    Result<void> commit(kafka::Consumer &consumer, const kafka::Positions &next,
+    Result<void> commit(kafka::SupervisedConsumer &consumer, const kafka::Positions &next,
                         const std::stop_token &stop)
     {
         for (;;) {

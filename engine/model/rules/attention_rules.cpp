@@ -2,6 +2,7 @@
 #include "engine/model/rules/attention_rules.h"
 
 #include "engine/base/literals.h"
+#include "engine/base/progress_clock.h"
 #include "engine/model/errors/error_cause.h"
 #include "engine/model/monitoring/volume.h"
 #include "engine/model/rules/condition_alerts.h"
@@ -77,6 +78,7 @@ public:
         }
 
         addQueues();
+        addStalledConnectors();
         addStoppedDestinations();
         addConnectorFailures();
         addUnstoredFailures();
@@ -258,6 +260,25 @@ private:
             if (isFailing && queue.store == UndeliveredStore::DestinationQueue)
                 item->firstWaiting = head.id;
             m_items.push_back(*item);
+        }
+    }
+
+    // The row of a source or a queue may be there already, with the error of an earlier attempt.
+    void addStalledConnectors()
+    {
+        for (const ObservedChannel &channel : m_seen.channels) {
+            for (const MetaDataId connector : channel.stalled) {
+                AttentionItem item = *itemAt(IncidentKind::Failing, channel.snapshot.id, connector);
+                if (!isReportedAsFailing(item))
+                    addRemembered(item, u"stalled/%1/"_s.arg(connector));
+                for (AttentionItem &each : m_items) {
+                    if (each.kind == item.kind && each.channelId == item.channelId
+                        && each.metaDataId == connector)
+                        each.reason =
+                            u"No progress for %1 minutes or more. Halt ends the attempt"_s.arg(
+                                ProgressClock::patience.count());
+                }
+            }
         }
     }
 

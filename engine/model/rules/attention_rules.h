@@ -93,6 +93,7 @@ struct ObservedChannel
     /// If it stores no messages, the connectors whose last message has failed. Their `count` is 0.
     std::vector<ConnectorFailures> unstoredFailures = {};
     std::vector<MetaDataId> stoppedDestinations = {}; ///< By a user.
+    std::vector<MetaDataId> stalled = {}; ///< The connectors whose poll or send makes no progress.
 };
 
 /// The state of a workspace at one moment.

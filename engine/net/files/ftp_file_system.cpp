@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/literals.h"
-#include "engine/base/side_thread.h"
 #include "engine/net/curl_session.h"
 #include "engine/net/files/remote_file_system.h"
 
@@ -12,6 +11,11 @@
 namespace millrace {
 
 namespace {
+
+bool isCurlOlderThan(unsigned major, unsigned minor)
+{
+    return curl_version_info(CURLVERSION_NOW)->version_num < CURL_VERSION_BITS(major, minor, 0U);
+}
 
 // Parses YYYYMMDDHHMMSS[.sss] (RFC 3659, section 2.3).
 std::optional<Timestamp> ftpTime(const QByteArray &text)
@@ -77,6 +81,9 @@ struct FtpExchange
     QByteArray received = {};
     QHash<QByteArray, QByteArray> replies = {}; // The last line for each command.
     QByteArray lastCommand = {};
+    bool hasTriedToStore = false;
+    bool hasOpenedData = false; // The server has sent a preliminary reply.
+    bool storesWithTls13 = false;
     CurlTransfer *transfer = nullptr;
 
     int status(const char *command) const { return replies.value(command).left(3).toInt(); }
@@ -112,10 +119,16 @@ struct FtpExchange
         self.transfer->noteActivity();
         self.transfer->runGuarded([&] {
             const QByteArray line(data, qsizetype(size));
-            if (type == CURLINFO_HEADER_OUT)
-                self.lastCommand = line.left(4).trimmed();
-            else
+            if (type == CURLINFO_HEADER_IN) {
                 self.replies.insert(self.lastCommand, line);
+                self.hasOpenedData |= line.startsWith("150") || line.startsWith("125");
+                return;
+            }
+            self.lastCommand = line.left(4).trimmed();
+            if (self.lastCommand == "STOR" || self.lastCommand == "APPE") {
+                self.hasTriedToStore = true;
+                self.storesWithTls13 = self.transfer->usesTls13();
+            }
         });
         return 0;
     }
@@ -129,11 +142,7 @@ public:
         : RemoteFileSystem(fileServer), m_options(std::move(options))
     {}
 
-    ~FtpFileSystem() override
-    {
-        SideThread thread(u"FTP Logout"_s); // libcurl waits for the reply to QUIT.
-        disconnectOn(thread, [session = m_session] { session->reset(); });
-    }
+    bool createsExclusively() const override { return false; }
 
     Result<void> checkPath(const QByteArray &path) const override
     {
@@ -363,19 +372,43 @@ private:
 
     Result<ValueMap> upload(const QByteArray &path, const FileUpload &file) override
     {
-        if (m_options.validatesConnection && m_isConnected)
+        if (m_options.validatesConnection && m_isConnected && !m_lacksTicket)
             (void)send({"NOOP"}); // If this fails, libcurl discards the connection.
         FtpExchange exchange{.path = path, .unsent = file.content};
         exchange.prepare = [&file](CurlTransfer &transfer) {
             transfer.set(CURLOPT_UPLOAD, 1L);
             transfer.set(CURLOPT_APPEND, long(file.mode == UploadMode::Append));
             transfer.set(CURLOPT_INFILESIZE_LARGE, curl_off_t(file.content.size()));
+            transfer.setLingering();
         };
         const Result<void> done = perform(exchange);
+        // Before 8.9, libcurl does not read the ticket that replaces the one which it has used.
+        m_lacksTicket = exchange.storesWithTls13 && isCurlOlderThan(8, 9);
         *file.wasKeptOut = !done && !file.content.isEmpty()
             && exchange.unsent.size() == file.content.size();
+        // Servers open the file before the data connection, whose failures have the codes x2x.
+        const int status = std::max(exchange.status("STOR"), exchange.status("APPE"));
+        const bool isRefused = status >= 400 && status / 10 % 10 != 2 && !exchange.hasOpenedData;
+        if (exchange.hasTriedToStore && !isRefused)
+            *file.opening = FileOpening::Opened;
         RETURN_IF_ERROR(done);
+        RETURN_IF_ERROR(checkStoredSize(path, file));
         return ValueMap();
+    }
+
+    // A server takes the end of the data connection for the end of the file, and confirms that.
+    Result<void> checkStoredSize(const QByteArray &path, const FileUpload &file)
+    {
+        const Result<qint64> size = sizeOf(path);
+        const qint64 written = file.content.size(), start = file.earlierSize.value_or(0);
+        // The receiver may have collected the file after the upload, or just before it.
+        if (!size || *size == written || *size >= start + written)
+            return {};
+        // Some gateways show every file as empty, and would get it again at each attempt.
+        return Error{
+            *size == 0 ? ErrorCode::Corrupt : ErrorCode::Io,
+            u"the server accepted the file, but shows only %1 of its %2 bytes"_s.arg(*size).arg(
+                start + written)};
     }
 
     Result<void> rename(const QByteArray &from, const QByteArray &to) override
@@ -398,7 +431,8 @@ private:
             ? std::min(long(server().timeout.count()), oneDay)
             : oneDay;
         transfer.set(CURLOPT_CONNECTTIMEOUT_MS, timeout);
-        transfer.set(CURLOPT_SERVER_RESPONSE_TIMEOUT, (timeout + 999) / 1000);
+        // That limit would also count the time in which the file is still on its way.
+        transfer.set(CURLOPT_SERVER_RESPONSE_TIMEOUT, oneDay / 1000);
         transfer.setIdleTimeout(server().timeout);
         transfer.noteActivity(); // The timeout also covers the greeting.
         transfer.setText(CURLOPT_USERNAME, server().userName);
@@ -428,9 +462,13 @@ private:
         RETURN_IF_ERROR(
             checkPath(commands.join() + exchange.path + server().userName + server().password));
 
+        // Many servers refuse a data connection without a ticket, and only a login gets a new one.
+        if (exchange.prepare && std::exchange(m_lacksTicket, false))
+            m_session.emplace(CurlSession::Blocking::Sometimes);
+
         const QByteArray url = (m_options.hasImplicitTls ? "ftps://" : "ftp://")
             + server().authority() + "/%2F" + exchange.path.mid(1).toPercentEncoding("/");
-        CurlTransfer transfer(**m_session, url, "ftp,ftps");
+        CurlTransfer transfer(*m_session, url, "ftp,ftps");
         exchange.transfer = &transfer;
         setServerOptions(transfer);
         transfer.setList(CURLOPT_QUOTE, commands);
@@ -471,13 +509,24 @@ private:
     }
 
     const FtpOptions m_options;
-    const std::shared_ptr<std::optional<CurlSession>> m_session =
-        std::make_shared<std::optional<CurlSession>>(std::in_place);
+    std::optional<CurlSession> m_session{std::in_place, CurlSession::Blocking::Sometimes};
+    bool m_lacksTicket = false; // For resuming the TLS session on a data connection.
     bool m_isConnected = false;
     bool m_examinesFiles = true; // False once the server has turned out to lack SIZE or MDTM.
 };
 
 } // namespace
+
+Result<void> checkFtpsSupport(const FtpOptions &options)
+{
+    const bool isBroken = !isCurlOlderThan(7, 87) && isCurlOlderThan(8, 0);
+    if (options.isPassive || !isBroken)
+        return {};
+    return Error{
+        ErrorCode::Invalid,
+        u"FTP with TLS needs Passive mode, because this system has libcurl %1. Active mode "
+        "needs version 8"_s.arg(QLatin1String(curl_version_info(CURLVERSION_NOW)->version))};
+}
 
 std::unique_ptr<RemoteFileSystem> fileSystemFor(const FileServer &server, const FtpOptions &options)
 {

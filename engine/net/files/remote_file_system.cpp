@@ -2,11 +2,9 @@
 #include "engine/net/files/remote_file_system.h"
 
 #include "engine/base/literals.h"
-#include "engine/base/side_thread.h"
 #include "engine/net/files/temporary_file.h"
 
 #include <QCryptographicHash>
-#include <QDeadlineTimer>
 #include <QDir>
 #include <QUuid>
 
@@ -191,6 +189,11 @@ Result<qint64> RemoteFileSystem::sizeOf(const QByteArray &path)
     return entry.state.size;
 }
 
+bool RemoteFileSystem::mayTidyUpAfter(const Error &error)
+{
+    return error.code != ErrorCode::Timeout && error.code != ErrorCode::Stopped;
+}
+
 Result<ValueMap> RemoteFileSystem::write(const QByteArray &path, FileUpload file)
 {
     const ExistingFile existing = file.mode == UploadMode::Create ? ExistingFile::Keep
@@ -200,8 +203,8 @@ Result<ValueMap> RemoteFileSystem::write(const QByteArray &path, FileUpload file
     if (renames)
         file.mode = UploadMode::Replace;
     Result<ValueMap> written = upload(target, file);
-    const bool mayLackFolder = !written && !isOutage(written.error())
-        && written.error().code != ErrorCode::Corrupt
+    const bool mayLackFolder = !written && *file.opening == FileOpening::None
+        && !isOutage(written.error()) && written.error().code != ErrorCode::Corrupt
         && written.error().code != ErrorCode::Conflict;
     if (mayLackFolder) {
         // Another sender may just have created the folder. Without that, an append is repeated
@@ -210,6 +213,9 @@ Result<ValueMap> RemoteFileSystem::write(const QByteArray &path, FileUpload file
             || written.error().code == ErrorCode::NotFound)
             written = upload(target, file);
     }
+    if (!written && renames && *file.opening != FileOpening::None
+        && mayTidyUpAfter(written.error()))
+        (void)remove(target); // At worst, it stays until the next attempt.
     if (written && renames)
         RETURN_IF_ERROR(renameTemporaryFile(target, path, existing));
     return written;
@@ -260,16 +266,6 @@ qint64 RemoteFileSystem::modifiedAt(Timestamp time)
 {
     constexpr qint64 factor = 1'000'000;
     return std::clamp<qint64>(time, 0, std::numeric_limits<qint64>::max() / factor) * factor;
-}
-
-void RemoteFileSystem::disconnectOn(SideThread &thread, std::function<void()> close)
-{
-    const QDeadlineTimer patience(100);
-    const auto work = [task = std::move(close)] {
-        task();
-        return Result<void>();
-    };
-    (void)thread.call(work, [&patience] { return patience.hasExpired(); });
 }
 
 } // namespace millrace

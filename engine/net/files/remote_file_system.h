@@ -9,13 +9,15 @@
 #include <atomic>
 #include <functional>
 #include <memory>
+#include <optional>
 
 namespace millrace {
 
-class SideThread;
-
 /// What writing does to an existing file. Create expects none.
 enum class UploadMode { Replace, Append, Create };
+
+/// What a write has done to its file. Created is known only after an exclusive create.
+enum class FileOpening { None, Opened, Created };
 
 /// Content and how to write it.
 struct FileUpload
@@ -30,6 +32,12 @@ struct FileUpload
     /// Set by a failed write if it is certain that none of the content has left. It is shared,
     /// because a protocol's thread can outlive the call.
     std::shared_ptr<std::atomic<bool>> wasKeptOut = std::make_shared<std::atomic<bool>>(false);
+    /// Set by protocols that write in place, and so can leave a fragment.
+    std::shared_ptr<std::atomic<FileOpening>> opening = std::make_shared<std::atomic<FileOpening>>(
+        FileOpening::None);
+    /// For Append, the size in bytes that the file was seen to have, if any.
+    std::optional<qint64> earlierSize = {};
+    bool isNew = false; ///< The caller has looked, and found no file of anybody else.
 };
 
 /// A part of a file, in bytes.
@@ -73,6 +81,11 @@ public:
     virtual Result<qint64> sizeOf(const QByteArray &path);
     /// Returns whether the protocol has UploadMode::Append.
     virtual bool canAppend() const { return true; }
+    /// Returns whether the server enforces UploadMode::Create.
+    virtual bool createsExclusively() const { return true; }
+    /// Returns whether the server is worth asking to tidy up after `error`. That could take a
+    /// second timeout if it is silent.
+    static bool mayTidyUpAfter(const Error &error);
     /// Writes a file, creating missing folders, and returns variables for the connector map. Not
     /// every protocol enforces Create, so the caller must check that there is no such file. Fails
     /// with Corrupt if the server has accepted the file, but shows another or does not rename it;
@@ -104,8 +117,6 @@ protected:
     static int openFlags(UploadMode mode);
     /// Converts a server's time in milliseconds to FileState::modified.
     static qint64 modifiedAt(Timestamp time);
-    /// Runs `close`, which must own what it uses, and leaves it behind if the server delays it.
-    static void disconnectOn(SideThread &thread, std::function<void()> close);
 
 private:
     class RangeSource;
@@ -119,6 +130,9 @@ private:
 
 /// Returns the Conflict error for a remote file that must not be replaced.
 Error existingFileError();
+
+/// Fails with Invalid if the installed libcurl cannot combine `options` with TLS.
+Result<void> checkFtpsSupport(const FtpOptions &options);
 
 /// The implementations that RemoteFileSystem::create() chooses from.
 std::unique_ptr<RemoteFileSystem> fileSystemFor(const FileServer &server,

@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/literals.h"
-#include "engine/base/side_thread.h"
+#include "engine/base/supervised_thread.h"
 #include "engine/net/files/remote_file_system.h"
 #include "engine/net/files/sftp_pipeline.h"
 #include "engine/net/files/ssh_session.h"
 #include "engine/net/socket.h"
 
+#include <QDeadlineTimer>
+
 #include <libssh/sftp.h>
 
-#include <atomic>
 #include <optional>
 
 #include <fcntl.h>
@@ -27,128 +28,192 @@ public:
     ~SftpFileSystem() override { disconnect(); }
 
     QString rejectedHostKey() const override { return m_rejectedHostKey; }
-
-    QByteArray folderIdentity(const QByteArray &folder) override
-    {
-        const auto resolved = run<QByteArray>([&]() -> Result<QByteArray> {
-            const std::unique_ptr<char, void (*)(char *)> path(
-                sftp_canonicalize_path(m_sftp, folder.constData()), ssh_string_free_char);
-            if (!path)
-                return lastError();
-            return QByteArray(path.get());
-        });
-        return resolved ? *resolved : folder;
-    }
-
-    Result<FileEntry> entryAt(const QByteArray &path) override
-    {
-        return run<FileEntry>([&] { return examine(path); });
-    }
-
-    Result<void> remove(const QByteArray &path) override
-    {
-        return run<void>([&] { return outcome(sftp_unlink(m_sftp, path.constData())); });
-    }
+    QByteArray folderIdentity(const QByteArray &folder) override;
+    Result<FileEntry> entryAt(const QByteArray &path) override;
+    Result<void> remove(const QByteArray &path) override;
 
 private:
-    using Clock = std::chrono::steady_clock;
-    using Attributes = std::unique_ptr<sftp_attributes_struct, void (*)(sftp_attributes)>;
-    using Handle = std::unique_ptr<sftp_file_struct, int (*)(sftp_file)>;
+    class Connection;
     // With some servers, a session of libssh 0.10 fails after about 1 GiB, when new keys are due. A
     // larger batch file would then be interrupted at the same place in every poll.
     static constexpr qint64 maxSessionBytes = 512 << 20;
 
-    Result<std::vector<FileEntry>> fetchEntries(const QByteArray &folder) override
+    Result<std::vector<FileEntry>> fetchEntries(const QByteArray &folder) override;
+    Result<QByteArray> download(const QByteArray &path, FileRange range) override;
+    Result<ValueMap> upload(const QByteArray &path, const FileUpload &file) override;
+    Result<void> rename(const QByteArray &from, const QByteArray &to) override;
+    Result<void> createFolder(const QByteArray &path) override;
+
+    template<typename R, typename... Parameters, typename... Arguments>
+    R run(R (Connection::*method)(Parameters...), const Arguments &...arguments);
+    template<typename R, typename... Parameters, typename... Arguments>
+    R supervise(R (Connection::*method)(Parameters...), const Arguments &...arguments);
+    Result<void> connect();
+    void disconnect();
+
+    const SftpOptions m_options;
+    std::shared_ptr<Connection> m_connection; // Null unless connected.
+    std::optional<SupervisedThread> m_thread; // That of m_connection.
+    QDeadlineTimer m_untilIdle;
+    QString m_rejectedHostKey;
+    qint64 m_downloadedBytes = 0;
+};
+
+// All that a call of libssh uses, because it may be abandoned. The methods block, and run on the
+// SupervisedThread.
+class SftpFileSystem::Connection
+{
+public:
+    Connection(FileServer server, SftpOptions options, Socket socket)
+        : m_server(std::move(server)), m_options(std::move(options)), m_socket(std::move(socket))
+    {}
+
+    // Thread-safe.
+    bool hasPeerClosed() const { return m_socket.hasPeerClosed(); }
+    QString rejectedHostKey() const { return m_ssh ? m_ssh->rejectedHostKey() : QString(); }
+
+    Result<void> logIn()
     {
-        return run<std::vector<FileEntry>>([&]() -> Result<std::vector<FileEntry>> {
-            const std::unique_ptr<sftp_dir_struct, int (*)(sftp_dir)> directory(
-                sftp_opendir(m_sftp, folder.constData()), sftp_closedir);
-            if (!directory)
-                return lastError();
-            std::vector<FileEntry> entries;
-            while (entries.size() <= maxEntries) {
-                beginRequest();
-                const Attributes found(sftp_readdir(m_sftp, directory.get()), sftp_attributes_free);
-                if (!found && !sftp_dir_eof(directory.get()))
-                    return lastError();
-                if (!found)
-                    break;
-                FileEntry entry = entryFrom(*found);
-                if (found->type == SSH_FILEXFER_TYPE_SYMLINK) { // As in OIE, only to folders.
-                    const Result<FileEntry> target = examine(joinPath(folder, entry.name));
-                    entry.isFolder = target && target->isFolder;
-                    if (!entry.isFolder)
-                        continue;
-                }
-                if (found->type != SSH_FILEXFER_TYPE_SPECIAL)
-                    entries.push_back(std::move(entry));
-            }
-            return entries;
-        });
+        m_ssh.emplace(m_server, m_options);
+        RETURN_IF_ERROR(m_ssh->logIn(m_socket.descriptor()));
+        beginRequest();
+        m_sftp = sftp_new(m_ssh->handle());
+        return m_sftp && sftp_init(m_sftp) == 0 ? Result<void>() : m_ssh->lastError();
     }
 
-    Result<QByteArray> download(const QByteArray &path, FileRange range) override
+    void close()
     {
-        if (m_downloadedBytes >= maxSessionBytes) {
-            disconnect();
-            m_downloadedBytes = 0;
+        ::shutdown(m_socket.descriptor(), SHUT_RDWR); // Keeps libssh from waiting for the server.
+        sftp_free(std::exchange(m_sftp, nullptr));
+        m_ssh.reset();
+    }
+
+    Result<QByteArray> resolve(const QByteArray &path)
+    {
+        beginRequest();
+        const std::unique_ptr<char, void (*)(char *)> resolved(
+            sftp_canonicalize_path(m_sftp, path.constData()), ssh_string_free_char);
+        if (!resolved)
+            return lastError();
+        return QByteArray(resolved.get());
+    }
+
+    Result<FileEntry> examine(const QByteArray &path)
+    {
+        beginRequest();
+        const Attributes found(sftp_stat(m_sftp, path.constData()), sftp_attributes_free);
+        if (!found)
+            return lastError();
+        return entryFrom(*found);
+    }
+
+    Result<void> remove(const QByteArray &path)
+    {
+        beginRequest();
+        return outcome(sftp_unlink(m_sftp, path.constData()));
+    }
+
+    Result<void> rename(const QByteArray &from, const QByteArray &to)
+    {
+        beginRequest();
+        return outcome(sftp_rename(m_sftp, from.constData(), to.constData()));
+    }
+
+    Result<void> createFolder(const QByteArray &path)
+    {
+        beginRequest();
+        return outcome(sftp_mkdir(m_sftp, path.constData(), 0777));
+    }
+
+    Result<std::vector<FileEntry>> list(const QByteArray &folder)
+    {
+        beginRequest();
+        const std::unique_ptr<sftp_dir_struct, int (*)(sftp_dir)> directory(
+            sftp_opendir(m_sftp, folder.constData()), sftp_closedir);
+        if (!directory)
+            return lastError();
+        std::vector<FileEntry> entries;
+        while (entries.size() <= maxEntries) {
+            beginRequest();
+            const Attributes found(sftp_readdir(m_sftp, directory.get()), sftp_attributes_free);
+            if (!found && !sftp_dir_eof(directory.get()))
+                return lastError();
+            if (!found)
+                break;
+            FileEntry entry = entryFrom(*found);
+            if (found->type == SSH_FILEXFER_TYPE_SYMLINK) { // As in OIE, only to folders.
+                const Result<FileEntry> target = examine(joinPath(folder, entry.name));
+                entry.isFolder = target && target->isFolder;
+                if (!entry.isFolder)
+                    continue;
+            }
+            if (found->type != SSH_FILEXFER_TYPE_SPECIAL)
+                entries.push_back(std::move(entry));
         }
-        m_downloadedBytes += range.length;
-        return run<QByteArray>([&]() -> Result<QByteArray> {
-            const Handle file(sftp_open(m_sftp, path.constData(), O_RDONLY, 0), sftp_close);
-            if (!file)
-                return lastError();
-            QByteArray bytes(range.length + (range.reachesEnd ? 1 : 0), Qt::Uninitialized);
-            ASSIGN_OR_RETURN(const qint64 count,
-                             bytesOf(pipelineFor(file).read(range.offset, bytes)));
-            bytes.truncate(count);
-            return bytes;
-        });
+        return entries;
     }
 
-    Result<ValueMap> upload(const QByteArray &path, const FileUpload &file) override
+    Result<QByteArray> download(const QByteArray &path, FileRange range)
     {
-        *file.wasKeptOut = true;
-        return run<ValueMap>([&]() -> Result<ValueMap> {
-            Handle handle(sftp_open(m_sftp, path.constData(), openFlags(file.mode), 0666),
-                          sftp_close);
-            if (!handle)
-                return lastError();
-            *file.wasKeptOut = false;
-            const auto start = qint64(sftp_tell64(handle.get())); // The end, when appending.
-            // An existing file cannot be cut off, because what follows may be another writer's.
-            using enum SftpPipeline::Gaps;
-            const bool appends = openFlags(file.mode) & O_APPEND;
-            const auto written = pipelineFor(handle).write(start, file.content,
-                                                           appends ? Avoided : Possible);
-            if (const Result<qint64> count = bytesOf(written); !count) {
-                // Later parts may have been accepted, and the file must not look complete.
-                if (written && !appends)
-                    cutOff(path, written->bytes);
-                return count.error();
-            }
-            beginRequest();
-            const bool syncs = file.durability == Durability::Durable
-                && sftp_extension_supported(m_sftp, "fsync@openssh.com", "1");
-            if (syncs && sftp_fsync(handle.get()) != 0
-                && sftp_get_error(m_sftp) != SSH_FX_OP_UNSUPPORTED)
-                return lastError();
-            beginRequest();
-            if (sftp_close(handle.release()) != 0)
-                return lastError();
-            return ValueMap();
-        });
+        beginRequest();
+        const Handle file(sftp_open(m_sftp, path.constData(), O_RDONLY, 0), sftp_close);
+        if (!file)
+            return lastError();
+        QByteArray bytes(range.length + (range.reachesEnd ? 1 : 0), Qt::Uninitialized);
+        ASSIGN_OR_RETURN(const qint64 count, bytesOf(pipelineFor(file).read(range.offset, bytes)));
+        bytes.truncate(count);
+        return bytes;
     }
 
-    Result<void> rename(const QByteArray &from, const QByteArray &to) override
+    Result<ValueMap> upload(const QByteArray &path, const FileUpload &file)
     {
-        return run<void>(
-            [&] { return outcome(sftp_rename(m_sftp, from.constData(), to.constData())); });
+        ASSIGN_OR_RETURN(sftp_file_struct *const opened, openForUpload(path, file));
+        Handle handle(opened, sftp_close);
+        *file.wasKeptOut = false;
+        const auto start = qint64(sftp_tell64(handle.get())); // The end, when appending.
+        // An existing file cannot be cut off, because what follows may be another writer's.
+        using enum SftpPipeline::Gaps;
+        const bool appends = openFlags(file.mode) & O_APPEND;
+        const auto written = pipelineFor(handle).write(start, file.content,
+                                                       appends ? Avoided : Possible);
+        if (const Result<qint64> count = bytesOf(written); !count) {
+            // Later parts may have been accepted, and the file must not look complete.
+            if (written && !appends)
+                cutOff(path, written->bytes);
+            return count.error();
+        }
+        beginRequest();
+        const bool syncs = file.durability == Durability::Durable
+            && sftp_extension_supported(m_sftp, "fsync@openssh.com", "1");
+        if (syncs && sftp_fsync(handle.get()) != 0
+            && sftp_get_error(m_sftp) != SSH_FX_OP_UNSUPPORTED)
+            return lastError();
+        beginRequest();
+        if (sftp_close(handle.release()) != 0)
+            return lastError();
+        return ValueMap();
     }
 
-    Result<void> createFolder(const QByteArray &path) override
+private:
+    using Attributes = std::unique_ptr<sftp_attributes_struct, void (*)(sftp_attributes)>;
+    using Handle = std::unique_ptr<sftp_file_struct, int (*)(sftp_file)>;
+
+    Result<sftp_file> openForUpload(const QByteArray &path, const FileUpload &file)
     {
-        return run<void>([&] { return outcome(sftp_mkdir(m_sftp, path.constData(), 0777)); });
+        if (file.mode == UploadMode::Append && !file.earlierSize) {
+            const Result<sftp_file> created = SftpPipeline::createForAppending(m_sftp, path);
+            if (created && *created)
+                *file.opening = FileOpening::Created;
+            if (!created || *created)
+                return created;
+        }
+        beginRequest();
+        const sftp_file opened = sftp_open(m_sftp, path.constData(), openFlags(file.mode), 0666);
+        if (!opened)
+            return lastError();
+        *file.opening = file.mode == UploadMode::Create ? FileOpening::Created
+                                                        : FileOpening::Opened;
+        return opened;
     }
 
     static FileEntry entryFrom(const sftp_attributes_struct &attributes)
@@ -156,14 +221,6 @@ private:
         return {.name = QByteArray(attributes.name),
                 .isFolder = attributes.type == SSH_FILEXFER_TYPE_DIRECTORY,
                 .state = {qint64(attributes.size), modifiedAt(attributes.mtime * 1000LL)}};
-    }
-
-    Result<FileEntry> examine(const QByteArray &path)
-    {
-        const Attributes found(sftp_stat(m_sftp, path.constData()), sftp_attributes_free);
-        if (!found)
-            return lastError();
-        return entryFrom(*found);
     }
 
     SftpPipeline pipelineFor(const Handle &file)
@@ -175,7 +232,7 @@ private:
     Result<qint64> bytesOf(const Result<SftpPipeline::Outcome> &transfer)
     {
         if (!transfer) { // Closing the file must not wait behind the replies that are still due.
-            ::shutdown(m_socket->descriptor(), SHUT_RDWR);
+            ::shutdown(m_socket.descriptor(), SHUT_RDWR);
             return transfer.error();
         }
         m_sftp->errnum = transfer->status;
@@ -192,7 +249,7 @@ private:
 
     void beginRequest()
     {
-        m_lastRequest = Clock::now();
+        CallWatch::current()->noteProgress();
         if (m_sftp)
             m_sftp->errnum = SSH_FX_OK; // A transport error leaves the previous status in place.
     }
@@ -217,92 +274,132 @@ private:
         }
     }
 
-    template<typename T>
-    Result<T> run(const std::function<Result<T>()> &work)
-    {
-        // Servers and firewalls drop idle connections, and a failed append could not be repeated.
-        if (m_sftp && Clock::now() - m_lastRequest.load() > std::chrono::seconds(1))
-            (void)supervise<FileEntry>([this] { return examine("."); });
-        if (!m_sftp)
-            RETURN_IF_ERROR(connect());
-        return supervise<T>(work);
-    }
-
-    // libssh's SFTP calls can be neither interrupted nor reliably timed out. So they run on another
-    // thread, and this one shuts the socket down to end them. It always waits for their return.
-    template<typename T>
-    Result<T> supervise(const std::function<Result<T>()> &work)
-    {
-        std::optional<Error> interruption;
-        const auto watch = [&] {
-            const std::chrono::milliseconds timeout = server().timeout;
-            if (stopToken().stop_requested())
-                interruption = Error{ErrorCode::Stopped, u"the transfer was interrupted"_s};
-            else if (timeout.count() > 0 && Clock::now() - m_lastRequest.load() > timeout)
-                interruption = Error{ErrorCode::Timeout,
-                                     u"the peer sent no data for %1 ms"_s.arg(timeout.count())};
-            if (interruption)
-                ::shutdown(m_socket->descriptor(), SHUT_RDWR);
-            return false;
-        };
-
-        beginRequest();
-        watch();
-        Result<T> result = m_thread.call(work, watch);
-        if (interruption || (!result && isOutage(result.error())))
-            disconnect();
-        if (interruption && !result)
-            return *interruption;
-        return result;
-    }
-
-    Result<void> connect()
-    {
-        m_rejectedHostKey.clear();
-        StopSignal stop;
-        const std::stop_callback onStop(stopToken(), [&stop] { stop.raise(); });
-        Result<Socket> socket = Socket::connectTo(QString::fromUtf8(server().host), server().port,
-                                                  {}, 0, server().timeout, stop);
-        if (!socket) {
-            return Error{socket.error().code,
-                         u"cannot connect to %1: %2"_s.arg(QString::fromUtf8(server().authority()),
-                                                           socket.error().message)};
-        }
-
-        m_socket.emplace(std::move(socket).value());
-        m_ssh.emplace(server(), m_options);
-        const Result<void> started = supervise<void>([this]() -> Result<void> {
-            if (const Result<void> loggedIn = m_ssh->logIn(m_socket->descriptor()); !loggedIn) {
-                m_rejectedHostKey = m_ssh->rejectedHostKey();
-                return loggedIn;
-            }
-            beginRequest();
-            m_sftp = sftp_new(m_ssh->handle());
-            return m_sftp && sftp_init(m_sftp) == 0 ? Result<void>() : m_ssh->lastError();
-        });
-        if (started && !m_sftp) // It was interrupted just as it succeeded.
-            return Error{ErrorCode::Io, u"the connection was interrupted"_s};
-        return started;
-    }
-
-    void disconnect()
-    {
-        if (m_socket) // Keeps libssh from waiting for the server.
-            ::shutdown(m_socket->descriptor(), SHUT_RDWR);
-        sftp_free(std::exchange(m_sftp, nullptr));
-        m_ssh.reset();
-        m_socket.reset();
-    }
-
+    const FileServer m_server;
     const SftpOptions m_options;
-    SideThread m_thread{u"SFTP Client"_s};
-    std::optional<Socket> m_socket;
+    const Socket m_socket;
     std::optional<SshSession> m_ssh;
     sftp_session m_sftp = nullptr;
-    std::atomic<Clock::time_point> m_lastRequest{Clock::time_point()};
-    QString m_rejectedHostKey;
-    qint64 m_downloadedBytes = 0;
 };
+
+template<typename R, typename... Parameters, typename... Arguments>
+R SftpFileSystem::run(R (Connection::*method)(Parameters...), const Arguments &...arguments)
+{
+    // Servers and firewalls drop idle connections, and a failed append could not be repeated.
+    if (m_connection && m_untilIdle.hasExpired())
+        (void)supervise(&Connection::examine, QByteArray("."));
+    if (!m_connection)
+        RETURN_IF_ERROR(connect());
+    return supervise(method, arguments...);
+}
+
+template<typename R, typename... Parameters, typename... Arguments>
+R SftpFileSystem::supervise(R (Connection::*method)(Parameters...), const Arguments &...arguments)
+{
+    if (stopToken().stop_requested())
+        return Error{ErrorCode::Stopped, u"the transfer was interrupted"_s};
+
+    // libssh does not always notice that the connection is gone.
+    QDeadlineTimer untilLost(QDeadlineTimer::Forever);
+    const auto isCanceled = [&] {
+        if (untilLost.isForever() && m_connection->hasPeerClosed())
+            untilLost.setRemainingTime(std::chrono::seconds(1));
+        return stopToken().stop_requested() || untilLost.hasExpired();
+    };
+    R result = m_thread->call(
+        [connection = m_connection, method, arguments...] {
+            return std::invoke(method, *connection, arguments...);
+        },
+        isCanceled);
+    m_untilIdle.setRemainingTime(std::chrono::seconds(1));
+    if (result || !isOutage(result.error()))
+        return result;
+
+    const bool isLost = result.error().code == ErrorCode::Stopped && !stopToken().stop_requested();
+    if (!m_thread->isInterrupted())
+        m_rejectedHostKey = m_connection->rejectedHostKey();
+    disconnect();
+    return isLost ? R(Error{ErrorCode::Io, u"the server closed the connection"_s}) : result;
+}
+
+Result<void> SftpFileSystem::connect()
+{
+    m_rejectedHostKey.clear();
+    StopSignal stop;
+    const std::stop_callback onStop(stopToken(), [&stop] { stop.raise(); });
+    Result<Socket> socket = Socket::connectTo(QString::fromUtf8(server().host), server().port, {},
+                                              0, server().timeout, stop);
+    if (!socket) {
+        return Error{socket.error().code,
+                     u"cannot connect to %1: %2"_s.arg(QString::fromUtf8(server().authority()),
+                                                       socket.error().message)};
+    }
+
+    // The keepalive messages of SSH go on while its SFTP server hangs.
+    m_thread.emplace(u"SFTP Client"_s);
+    m_thread->watch().setTimeout(server().timeout, CallWatch::Traffic::IsIgnored);
+    m_thread->watch().add(socket->descriptor());
+    m_connection = std::make_shared<Connection>(server(), m_options, std::move(socket).value());
+    const Result<void> loggedIn = supervise(&Connection::logIn);
+    if (!loggedIn)
+        disconnect();
+    return loggedIn;
+}
+
+void SftpFileSystem::disconnect()
+{
+    if (m_connection) {
+        m_thread->close(
+            [connection = std::exchange(m_connection, nullptr)] { connection->close(); },
+            std::chrono::milliseconds(100));
+    }
+}
+
+QByteArray SftpFileSystem::folderIdentity(const QByteArray &folder)
+{
+    const Result<QByteArray> resolved = run(&Connection::resolve, folder);
+    return resolved ? *resolved : folder;
+}
+
+Result<FileEntry> SftpFileSystem::entryAt(const QByteArray &path)
+{
+    return run(&Connection::examine, path);
+}
+
+Result<void> SftpFileSystem::remove(const QByteArray &path)
+{
+    return run(&Connection::remove, path);
+}
+
+Result<std::vector<FileEntry>> SftpFileSystem::fetchEntries(const QByteArray &folder)
+{
+    return run(&Connection::list, folder);
+}
+
+Result<QByteArray> SftpFileSystem::download(const QByteArray &path, FileRange range)
+{
+    if (m_downloadedBytes >= maxSessionBytes) {
+        disconnect();
+        m_downloadedBytes = 0;
+    }
+    m_downloadedBytes += range.length;
+    return run(&Connection::download, path, range);
+}
+
+Result<ValueMap> SftpFileSystem::upload(const QByteArray &path, const FileUpload &file)
+{
+    *file.wasKeptOut = true;
+    return run(&Connection::upload, path, file);
+}
+
+Result<void> SftpFileSystem::rename(const QByteArray &from, const QByteArray &to)
+{
+    return run(&Connection::rename, from, to);
+}
+
+Result<void> SftpFileSystem::createFolder(const QByteArray &path)
+{
+    return run(&Connection::createFolder, path);
+}
 
 } // namespace
 

@@ -7,12 +7,14 @@
 #include <libssh/sftp.h>
 
 #include <algorithm>
+#include <cstdlib>
 
 namespace millrace {
 
 namespace {
 
 constexpr qint64 sftpPacketBytes = 32 << 10; // The most that every server must accept.
+constexpr qsizetype sftpHeadBytes = 9;
 constexpr size_t maxSftpRequests = 64; // As in OpenSSH.
 
 Error brokenSftpConnection()
@@ -25,7 +27,62 @@ Error malformedSftpReply()
     return {ErrorCode::Io, u"the server sent a malformed SFTP reply"_s};
 }
 
+Result<QByteArray> receiveSftpBytes(ssh_channel channel, qsizetype size)
+{
+    QByteArray bytes(size, Qt::Uninitialized);
+    for (qsizetype done = 0; done < size;) {
+        const int count = ssh_channel_read(channel, bytes.data() + done, uint32_t(size - done), 0);
+        if (count <= 0)
+            return brokenSftpConnection();
+        done += count;
+    }
+    return bytes;
+}
+
+// The result has at least a type, an ID and a number.
+Result<QByteArray> receiveSftpPacket(ssh_channel channel)
+{
+    ASSIGN_OR_RETURN(const QByteArray length, receiveSftpBytes(channel, 4));
+    const qsizetype size = qFromBigEndian<quint32>(length.constData());
+    if (size < sftpHeadBytes || size > 2 * sftpPacketBytes)
+        return malformedSftpReply();
+    return receiveSftpBytes(channel, size);
+}
+
+Result<void> sendSftpPacket(ssh_channel channel, const QByteArray &body)
+{
+    const QByteArray packet = sshString(body);
+    if (ssh_channel_write(channel, packet.constData(), uint32_t(packet.size())) != packet.size())
+        return brokenSftpConnection();
+    return {};
+}
+
 } // namespace
+
+Result<sftp_file> SftpPipeline::createForAppending(sftp_session session, const QByteArray &path)
+{
+    constexpr quint32 flags = SSH_FXF_WRITE | SSH_FXF_APPEND | SSH_FXF_CREAT | SSH_FXF_EXCL;
+    RETURN_IF_ERROR(sendSftpPacket(
+        session->channel,
+        char(SSH_FXP_OPEN) + sshNumber(quint32(0)) + sshString(path) + sshNumber(flags)
+            + sshNumber(quint32(SSH_FILEXFER_ATTR_PERMISSIONS)) + sshNumber(quint32(0666))));
+    ASSIGN_OR_RETURN(const QByteArray packet, receiveSftpPacket(session->channel));
+    if (packet[0] == SSH_FXP_STATUS)
+        return sftp_file(nullptr);
+    const auto size = qFromBigEndian<quint32>(packet.constData() + 5);
+    if (packet[0] != SSH_FXP_HANDLE || size > packet.size() - sftpHeadBytes)
+        return malformedSftpReply();
+
+    // sftp_close() frees both.
+    const auto file = static_cast<sftp_file>(std::calloc(1, sizeof(sftp_file_struct)));
+    if (!file || !(file->handle = ssh_string_new(size))) {
+        std::free(file);
+        qBadAlloc();
+    }
+    file->sftp = session;
+    ssh_string_fill(file->handle, packet.constData() + sftpHeadBytes, size);
+    return file;
+}
 
 Result<SftpPipeline::Outcome> SftpPipeline::read(qint64 offset, QByteArray &buffer)
 {
@@ -84,10 +141,7 @@ Result<void> SftpPipeline::request(char type, qint64 offset, Part part, QByteArr
                                 qsizetype(ssh_string_len(m_file->handle)));
     QByteArray body = type + sshNumber(++m_lastId) + sshString(handle)
         + sshNumber(quint64(offset + part.start)) + sshNumber(quint32(part.size));
-    const QByteArray packet = sshString(body.append(data));
-    if (ssh_channel_write(m_file->sftp->channel, packet.constData(), uint32_t(packet.size()))
-        != packet.size())
-        return brokenSftpConnection();
+    RETURN_IF_ERROR(sendSftpPacket(m_file->sftp->channel, body.append(data)));
     m_onProgress(); // On a slow link, the requests alone can take longer than the timeout.
     m_pending.emplace(m_lastId, part);
     return {};
@@ -96,33 +150,15 @@ Result<void> SftpPipeline::request(char type, qint64 offset, Part part, QByteArr
 // Both kinds of reply have a type, an ID and a number: the status, or the size of the data.
 Result<SftpPipeline::Reply> SftpPipeline::nextReply()
 {
-    constexpr qsizetype headBytes = 9;
-    ASSIGN_OR_RETURN(const QByteArray length, receive(4));
-    const qsizetype size = qFromBigEndian<quint32>(length.constData());
-    if (size < headBytes || size > 2 * sftpPacketBytes)
-        return malformedSftpReply();
-    ASSIGN_OR_RETURN(const QByteArray packet, receive(size));
+    ASSIGN_OR_RETURN(const QByteArray packet, receiveSftpPacket(m_file->sftp->channel));
     m_onProgress();
     const auto pending = m_pending.extract(qFromBigEndian<quint32>(packet.constData() + 1));
     const auto number = qFromBigEndian<quint32>(packet.constData() + 5);
     if (pending && packet[0] == SSH_FXP_STATUS)
         return Reply{pending.mapped(), int(number)};
-    if (pending && packet[0] == SSH_FXP_DATA && number <= size - headBytes)
-        return Reply{pending.mapped(), SSH_FX_OK, packet.sliced(headBytes, number)};
+    if (pending && packet[0] == SSH_FXP_DATA && number <= packet.size() - sftpHeadBytes)
+        return Reply{pending.mapped(), SSH_FX_OK, packet.sliced(sftpHeadBytes, number)};
     return malformedSftpReply();
-}
-
-Result<QByteArray> SftpPipeline::receive(qsizetype size)
-{
-    QByteArray bytes(size, Qt::Uninitialized);
-    for (qsizetype done = 0; done < size;) {
-        const int count = ssh_channel_read(m_file->sftp->channel, bytes.data() + done,
-                                           uint32_t(size - done), 0);
-        if (count <= 0)
-            return brokenSftpConnection();
-        done += count;
-    }
-    return bytes;
 }
 
 } // namespace millrace

@@ -9,6 +9,7 @@
 #include <map>
 
 struct sftp_file_struct;
+struct sftp_session_struct;
 
 namespace millrace {
 
@@ -32,6 +33,11 @@ public:
     SftpPipeline(sftp_file_struct *file, std::function<void()> onProgress)
         : m_file(file), m_onProgress(std::move(onProgress))
     {}
+
+    /// Creates a file exclusively and opens it for appending. Returns null if the server refuses.
+    /// sftp_open() would then examine the file, and fail in a folder that only takes uploads.
+    static Result<sftp_file_struct *> createForAppending(sftp_session_struct *session,
+                                                         const QByteArray &path);
 
     /// Fills `buffer` from `offset` on, or as much of it as the file has.
     Result<Outcome> read(qint64 offset, QByteArray &buffer);
@@ -57,7 +63,6 @@ private:
 
     Result<void> request(char type, qint64 offset, Part part, QByteArrayView data = {});
     Result<Reply> nextReply();
-    Result<QByteArray> receive(qsizetype size);
 
     sftp_file_struct *const m_file;
     const std::function<void()> m_onProgress;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/literals.h"
-#include "engine/base/side_thread.h"
+#include "engine/base/supervised_thread.h"
 #include "engine/net/files/remote_file_system.h"
 
 #include <QScopeGuard>
@@ -74,10 +74,8 @@ public:
             m_context = SMBC(new_context)();
             if (!m_context)
                 return lastSmbError();
-            // A call that never ended would block every other SMB connector.
-            constexpr int fiveMinutes = 300'000;
-            const auto timeout = int(m_server.timeout.count());
-            SMBC(setTimeout)(m_context, timeout > 0 ? timeout : fiveMinutes);
+            constexpr int oneDay = 86'400'000; // It limits whole requests, and not silence.
+            SMBC(setTimeout)(m_context, oneDay);
             SMBC(setPort)(m_context, m_server.port);
             SMBC(setLogCallback)(m_context, nullptr, [](void *, int, const char *) {});
             SMBC(setOptionNoAutoAnonymousLogin)(m_context, true);
@@ -120,22 +118,14 @@ private:
     SMBCCTX *m_context = nullptr;
 };
 
-// libsmbclient cannot be interrupted, so its calls run on a thread that can be left behind. They
-// must capture everything by value.
+// Its calls can be abandoned, and so must capture everything by value.
 class SmbFileSystem final : public RemoteFileSystem
 {
 public:
-    SmbFileSystem(const FileServer &fileServer, const SmbOptions &options)
-        : RemoteFileSystem(fileServer), m_context(std::make_shared<SmbContext>(fileServer, options))
+    SmbFileSystem(const FileServer &fileServer, SmbOptions options)
+        : RemoteFileSystem(fileServer), m_options(std::move(options))
     {}
-
-    ~SmbFileSystem() override
-    {
-        disconnectOn(m_thread, [context = m_context] {
-            const auto lock = lockSmbLibrary();
-            context->close();
-        });
-    }
+    ~SmbFileSystem() override { disconnect(); }
 
     // After a colon, the content would go to a hidden stream of another file.
     Result<void> checkPath(const QByteArray &path) const override
@@ -227,10 +217,7 @@ private:
     Result<ValueMap> upload(const QByteArray &path, const FileUpload &file) override
     {
         return run<ValueMap>(path, [file](SMBCCTX *smb, const char *url) -> Result<ValueMap> {
-            int flags = openFlags(file.mode);
-            if (file.mode == UploadMode::Append) // Finding the end requires read access.
-                flags = (flags & ~O_ACCMODE) | O_RDWR;
-            SMBCFILE *handle = SMBC(getFunctionOpen)(smb)(smb, url, flags, 0666);
+            SMBCFILE *handle = openForUpload(smb, url, file);
             *file.wasKeptOut = !handle;
             if (!handle)
                 return lastSmbError();
@@ -264,6 +251,21 @@ private:
         });
     }
 
+    // Finding the end of a file requires read access, which a drop folder does not grant.
+    static SMBCFILE *openForUpload(SMBCCTX *smb, const char *url, const FileUpload &file)
+    {
+        const auto open = [&](int flags) {
+            SMBCFILE *handle = SMBC(getFunctionOpen)(smb)(smb, url, flags, 0666);
+            if (handle)
+                *file.opening = flags & O_EXCL ? FileOpening::Created : FileOpening::Opened;
+            return handle;
+        };
+        if (file.mode != UploadMode::Append)
+            return open(openFlags(file.mode));
+        SMBCFILE *created = file.earlierSize ? nullptr : open(openFlags(UploadMode::Create));
+        return created ? created : open((openFlags(file.mode) & ~O_ACCMODE) | O_RDWR);
+    }
+
     static FileEntry entryFrom(const QByteArray &name, const struct stat &status)
     {
         const Timestamp time = status.st_mtim.tv_sec * 1000LL + status.st_mtim.tv_nsec / 1'000'000;
@@ -282,11 +284,20 @@ private:
                   const std::function<Result<T>(SMBCCTX *, const char *)> &work)
     {
         RETURN_IF_ERROR(checkPath(path));
-        const auto task = [work, context = m_context, url = urlOf(path),
+        if (!m_context) {
+            m_context = std::make_shared<SmbContext>(server(), m_options);
+            m_thread.emplace(u"SMB Client"_s);
+        }
+        // A call that never ended would block every other SMB connector.
+        const std::chrono::milliseconds timeout = server().timeout.count() > 0
+            ? server().timeout
+            : std::chrono::minutes(5);
+        const auto task = [work, context = m_context, url = urlOf(path), timeout,
                            stop = stopToken()]() -> Result<T> {
             const auto lock = lockSmbLibrary();
             if (stop.stop_requested())
                 return Error{ErrorCode::Stopped, u"the transfer was interrupted"_s};
+            CallWatch::current()->setTimeout(timeout);
             const Result<SMBCCTX *> smb = context->activate();
             Result<T> result = smb ? work(*smb, url.constData()) : Result<T>(smb.error());
             if (!result
@@ -295,11 +306,27 @@ private:
                 context->close();
             return result;
         };
-        return m_thread.call(task, [this] { return stopToken().stop_requested(); });
+        m_thread->watch().setTimeout({}); // Waiting for another connector is no silence.
+        Result<T> result = m_thread->call(task, [this] { return stopToken().stop_requested(); });
+        if (m_thread->isInterrupted())
+            disconnect();
+        return result;
     }
 
-    const std::shared_ptr<SmbContext> m_context;
-    SideThread m_thread{u"SMB Client"_s};
+    void disconnect()
+    {
+        if (!m_context)
+            return;
+        const auto close = [context = std::exchange(m_context, nullptr)] {
+            const auto lock = lockSmbLibrary();
+            context->close();
+        };
+        m_thread->close(close, std::chrono::milliseconds(100));
+    }
+
+    const SmbOptions m_options;
+    std::shared_ptr<SmbContext> m_context; // Null until the first call on m_thread.
+    std::optional<SupervisedThread> m_thread;
 };
 
 #undef SMBC

@@ -122,7 +122,10 @@ Result<void> SshSession::logIn(int socket)
     if (ssh_options_set(m_session, SSH_OPTIONS_FD, &own) < 0 || ssh_connect(m_session) != SSH_OK)
         return lastError();
     RETURN_IF_ERROR(verifyHostKey());
-    return authenticate();
+    RETURN_IF_ERROR(authenticate());
+    const long oneDay = 24L * 3600; // It limits whole calls, and not silence.
+    return ssh_options_set(m_session, SSH_OPTIONS_TIMEOUT, &oneDay) == 0 ? Result<void>()
+                                                                         : lastError();
 }
 
 Result<void> SshSession::configure()
@@ -136,7 +139,10 @@ Result<void> SshSession::configure()
 
     const bool readsUserConfig = false;
     const int port = m_server.port;
-    const long oneDay = 24L * 3600; // To libssh, 0 means ten seconds.
+    // If the connection is reset during the login, libssh 0.10 may close its descriptor and then
+    // wait this long for nothing. The caller does not wait for that, but the thread should end.
+    const long loginSeconds = m_server.timeout.count() > 0 ? m_server.timeout.count() / 1000 + 10
+                                                           : 3600;
     const char *const noFile = "/dev/null";
 
     // libssh's defaults, followed by the SHA-1 variants that OIE and OpenSSH offer too. Unlike a
@@ -147,7 +153,7 @@ Result<void> SshSession::configure()
     if (!set(SSH_OPTIONS_PROCESS_CONFIG, &readsUserConfig)
         || !set(SSH_OPTIONS_HOST, m_server.host.constData()) || !set(SSH_OPTIONS_PORT, &port)
         || !set(SSH_OPTIONS_USER, m_server.userName.constData())
-        || !set(SSH_OPTIONS_TIMEOUT, &oneDay) || !set(SSH_OPTIONS_SSH_DIR, "/nonexistent")
+        || !set(SSH_OPTIONS_TIMEOUT, &loginSeconds) || !set(SSH_OPTIONS_SSH_DIR, "/nonexistent")
         || !set(SSH_OPTIONS_HMAC_C_S, macs) || !set(SSH_OPTIONS_HMAC_S_C, macs)
         || !set(SSH_OPTIONS_GLOBAL_KNOWNHOSTS, noFile)
         || !set(SSH_OPTIONS_KNOWNHOSTS, knownHosts.isEmpty() ? noFile : knownHosts.constData()))

@@ -22,8 +22,8 @@ public:
     SshSession(const SshSession &) = delete;
     SshSession &operator=(const SshSession &) = delete;
 
-    /// Verifies the server on the connected `socket`, and only then logs in. Has no timeout; shut
-    /// the socket down to interrupt it. Fails with Io.
+    /// Verifies the server on the connected `socket`, and only then logs in. Run it on a
+    /// SupervisedThread, because it may not notice a broken connection. Fails with Io.
     Result<void> logIn(int socket);
     /// Returns the fingerprint of the host key if logIn() failed because of it.
     const QString &rejectedHostKey() const { return m_rejectedHostKey; }

@@ -3,7 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/channel/channel.h"
-#include "engine/channel/spi/retrying_source.h"
+#include "engine/channel/spi/polling_source.h"
 #include "engine/channel_xml/document_parts.h"
 #include "engine/model/monitoring/engine_state.h"
 #include "engine/model/rules/attention_rules.h"
@@ -50,6 +50,16 @@ std::vector<ChannelWork> awaitedWork(const ChannelSnapshot &snapshot, const Chan
     return work;
 }
 
+std::vector<MetaDataId> stalledConnectors(const Channel &channel)
+{
+    std::vector<MetaDataId> stalled = channel.compiled().work->stalledDestinations(
+        ProgressClock::Clock::now());
+    const auto *source = dynamic_cast<const PollingSource *>(channel.compiled().source.get());
+    if (source && source->isStalled())
+        stalled.push_back(sourceMetaDataId);
+    return stalled;
+}
+
 // Adds the details that only a deployed channel knows.
 void addRuntimeState(ChannelSnapshot &snapshot, const Channel &channel)
 {
@@ -94,6 +104,9 @@ void addRuntimeState(ChannelSnapshot &snapshot, const Channel &channel)
         else if (connector->connection == ConnectionState::Failure)
             connector->connection = ConnectionState::Idle;
     }
+    for (const MetaDataId stalled : stalledConnectors(channel))
+        std::ranges::find(snapshot.connectors, stalled, &ConnectorSnapshot::metaDataId)
+            ->isRetrying = true;
     snapshot.waitingFor = awaitedWork(snapshot, channel, isRunning);
 }
 
@@ -186,6 +199,7 @@ std::vector<ObservedChannel> StatusReporter::observe(const DeploymentRecord &rec
                 channel->compiled().source.get());
             // The attempt may have failed since the snapshot was taken.
             observed.isSourceUntried = source && (!source->hasTried() || source->isFailing());
+            observed.stalled = stalledConnectors(*channel);
             for (const auto &[connector, series] : channel->compiled().unstoredFailures->all()) {
                 observed.unstoredFailures.push_back({.channelId = id,
                                                      .metaDataId = connector,

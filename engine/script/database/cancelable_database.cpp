@@ -1,45 +1,38 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/script/database/cancelable_database.h"
 
-#include "engine/base/thread_name.h"
-
-#include <QDeadlineTimer>
-
 namespace millrace {
 
 template<typename Work>
 std::invoke_result_t<Work, CancelableDatabase::Real &> CancelableDatabase::call(Work work)
 {
-    if (m_abandoned.stop_requested())
-        return Error{ErrorCode::Stopped, u"The connection was interrupted"_s};
+    if (m_interruption)
+        return *m_interruption;
     auto result = m_thread.call([work, real = m_real] { return work(*real); }, m_isCanceled);
-    if (!result && result.error().code == ErrorCode::Stopped) {
-        m_abandoned.request_stop();
-        (void)m_thread.post([real = m_real] { real->reset(); }); // The thread is running.
-    }
-    return result;
+    if (!m_thread.isInterrupted())
+        return result;
+    m_interruption = result.error().code == ErrorCode::Stopped
+        ? result.error()
+        : Error{ErrorCode::Io, u"The connection has timed out: "_s + result.error().message};
+    m_thread.close([real = m_real] { real->reset(); }, m_isCanceled);
+    return *m_interruption;
 }
 
+// Some drivers cancel a statement through the same connection, which takes a moment.
 CancelableDatabase::CancelableDatabase(std::function<bool()> isCanceled)
     : m_isCanceled(std::move(isCanceled)),
-      m_thread(u"Script Database Thread < "_s + ThreadName::current())
+      m_thread(u"Database Driver"_s, std::chrono::milliseconds(500))
 {}
 
 // Waits briefly, so that the connection's locks are normally released on return.
 CancelableDatabase::~CancelableDatabase()
 {
-    m_isCanceled = [deadline = QDeadlineTimer(std::chrono::milliseconds(250))] {
-        return deadline.hasExpired();
-    };
-    (void)call([](Real &real) {
-        real.reset();
-        return Result<void>();
-    });
+    m_thread.close([real = m_real] { real->reset(); }, std::chrono::milliseconds(250));
 }
 
 Result<void> CancelableDatabase::open(const Connect &connect)
 {
-    return call([connect, abandoned = m_abandoned.get_token()](Real &real) -> Result<void> {
+    return call([connect, abandoned = m_thread.interruption()](Real &real) -> Result<void> {
         ASSIGN_OR_RETURN(auto connected, connect(abandoned));
         real = std::move(connected);
         return {};
@@ -56,7 +49,12 @@ Result<ScriptDatabase::Rows> CancelableDatabase::scan(const QString &statement,
                                                       const ValueList &parameters,
                                                       const RowVisitor &visit)
 {
-    return call([=](Real &real) { return real->scan(statement, parameters, visit); });
+    return call([=](Real &real) {
+        return real->scan(statement, parameters, [&visit](ValueList row) {
+            CallWatch::current()->noteProgress(); // A slow disk is no silence of the server.
+            return visit(std::move(row));
+        });
+    });
 }
 
 Result<ScriptDatabase::Rows> CancelableDatabase::listColumns()

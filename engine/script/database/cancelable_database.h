@@ -1,16 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/base/side_thread.h"
+#include "engine/base/supervised_thread.h"
 #include "engine/script/script_services.h"
 
+#include <optional>
 #include <stop_token>
 
 namespace millrace {
 
-/// Keeps a ScriptDatabase on a thread of its own, so that a script can give up on any call,
-/// including connecting. That call and all later ones fail with Stopped, and the connection closes
-/// once the driver returns. Use from one thread at a time.
+/// Keeps a ScriptDatabase on a SupervisedThread, so that a script can give up on any call,
+/// including connecting. That call and all later ones fail with Stopped, or with Io after the
+/// timeout that the driver has given to its CallWatch. Use from one thread at a time.
 class CancelableDatabase final : public ScriptDatabase
 {
 public:
@@ -43,9 +44,9 @@ private:
     std::invoke_result_t<Work, Real &> call(Work work);
 
     std::function<bool()> m_isCanceled;
-    std::stop_source m_abandoned;
+    std::optional<Error> m_interruption;
     const std::shared_ptr<Real> m_real = std::make_shared<Real>(); ///< Used only on m_thread.
-    SideThread m_thread;
+    SupervisedThread m_thread;
 };
 
 } // namespace millrace

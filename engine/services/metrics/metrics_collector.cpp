@@ -88,7 +88,8 @@ void addConnectorMetrics(MetricsText &text, const ChannelSnapshot &channel,
                          "Lifetime statistics of the connector.", labels,
                          connector.statistics.lifetime);
     }
-    text.add("millrace_queue_retrying", "Whether the last attempt of a queued message failed.",
+    text.add("millrace_queue_retrying",
+             "Whether the last attempt of a queued message failed, or a send makes no progress.",
              labels, qint64(connector.isRetrying && connector.metaDataId != sourceMetaDataId));
 }
 

@@ -65,6 +65,23 @@ private Q_SLOTS:
         QVERIFY(m_active.empty() && m_starts.empty());
     }
 
+    void aConnectorWithoutProgressIsFailing()
+    {
+        limits().maxFailingMinutes = 5;
+        m_seen.channels[0].stalled = {1};
+        QCOMPARE(after(0), u"failing"_s);
+        QCOMPARE(m_items[0].metaDataId, 1);
+        QVERIFY(m_items[0].reason.startsWith(u"No progress"));
+        QCOMPARE(after(6), u"failing FAILING"_s);
+        m_seen.channels[0].stalled.clear();
+        QCOMPARE(after(1), u"FAILING_ENDED"_s);
+
+        lab().connectors[0].isRetrying = true;
+        m_seen.channels[0].stalled = {0};
+        QCOMPARE(after(1), u"failing"_s);
+        QVERIFY(m_items[0].reason.startsWith(u"No progress"));
+    }
+
     void aSourceThatDoesNotRunHasNotRecovered()
     {
         limits().maxFailingMinutes = 5;
