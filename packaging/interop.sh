@@ -6,8 +6,9 @@
 #   packaging/interop.sh sftp smb     only these
 #
 # Builds the preset "release" unless MILLRACE names a program. Ends with "N passed, N failed", and exits
-# non-zero if a test fails. Debian enables some of the servers as services when it installs them,
-# so prefer a container. jms_cluster, jms_outages and rabbitmq_pika also need micromamba, to fetch
+# non-zero if a test fails. The servers are not started when they are installed, but Debian enables
+# some for the next boot, so prefer a container. bad_conditions needs root.
+# jms_cluster, jms_outages and rabbitmq_pika also need micromamba, to fetch
 # RabbitMQ 4 from conda-forge. scale_out fetches Apache Kafka from Maven Central, and takes half an hour.
 set -euo pipefail
 [ -z "${MILLRACE:-}" ] || MILLRACE=$(realpath "$MILLRACE")
@@ -30,7 +31,29 @@ read -ra packages <<<"$(sed -n 's/^# packages://p' "${scripts[@]}" | xargs)"
 if command -v npm >/dev/null; then
     mapfile -t packages < <(printf '%s\n' "${packages[@]}" | grep -vx npm | grep .)
 fi
-install_packages python3 "${packages[@]}"
+
+# Runs a command while Debian's packages start no services, unless the system has its own policy.
+without_services() (
+    policy=/usr/sbin/policy-rc.d as_root=()
+    [ "$(id -u)" = 0 ] || as_root=(sudo)
+    if [ ! -e $policy ]; then
+        printf '#!/bin/sh\nexit 101\n' | "${as_root[@]}" install /dev/stdin $policy
+        trap '"${as_root[@]}" rm $policy' EXIT
+    fi
+    "$@"
+)
+if has_apt && [ -n "$(missing_of python3 "${packages[@]}")" ]; then
+    without_services install_packages python3 "${packages[@]}"
+fi
+
+# These conflict with packages that the same test needs.
+read -ra unpacked <<<"$(sed -n 's/^# unpacked://p' "${scripts[@]}" | xargs)"
+mkdir -p build/interop
+for package in "${unpacked[@]}"; do
+    [ -d "build/interop/usr/share/doc/$package" ] \
+        || (cd build/interop && apt-get download "$package" && dpkg --extract "$package"_*.deb .)
+done
+
 if [ -z "${MILLRACE:-}" ]; then
     install_packages "${build_packages[@]}" "${speed_packages[@]}"
     install_quickjs

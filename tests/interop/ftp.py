@@ -46,7 +46,8 @@ for command in "MLSD", "NLST", "LIST", "RETR":    # A file with the name of the 
     setattr(handler, "ftp_" + command, refusable(command, getattr(handler, "ftp_" + command)))
 def size(self, path, original=handler.ftp_SIZE):    # The file "a.7" is said to have 7 bytes.
     claimed = path.rpartition(".")[2]
-    return self.respond("213 " + claimed) if claimed.isdigit() else original(self, path)
+    lies = claimed.isdigit() and os.path.exists(path)
+    return self.respond("213 " + claimed) if lies else original(self, path)
 handler.ftp_SIZE = size
 handler.ftp_APPE = lambda self, path, original=handler.ftp_APPE: (
     self.ftp_STOR(path) if path.endswith("/replaced") else original(self, path))

@@ -57,7 +57,9 @@ bool isOwnFragment(RemoteFileSystem &files, const QByteArray &path, const FileUp
         return false;
     if (file.mode != UploadMode::Append || entry->state.size == 0)
         return true;
-    const Result<QByteArray> bytes = files.read(path, entry->state); // Others may append too.
+    // Others may append too.
+    const Result<QByteArray> bytes = files.readRange(
+        path, entry->state, {.length = entry->state.size, .reachesEnd = false});
     return bytes && file.content.startsWith(*bytes);
 }
 

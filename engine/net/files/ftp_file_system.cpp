@@ -122,6 +122,9 @@ struct FtpExchange
             if (type == CURLINFO_HEADER_IN) {
                 self.replies.insert(self.lastCommand, line);
                 self.hasOpenedData |= line.startsWith("150") || line.startsWith("125");
+                // libcurl 7.88 has neither a socket nor a timer for opening the data connection.
+                if (self.lastCommand == "PASV" || self.lastCommand == "EPSV")
+                    self.transfer->skipNextWait();
                 return;
             }
             self.lastCommand = line.left(4).trimmed();
