@@ -149,8 +149,8 @@ def write_only(box, server):
 
 def full_disk(box, server):
     """Exactly what is SENT must be on the server, and all must arrive once there is room."""
-    deploy_writer(box, server)
-    sent = []
+    sent = [text(800)]
+    write(box, server, sent)
     for free in 0, 30_000, None:
         server.leave_free(free)
         for each in contents(server):

@@ -50,7 +50,9 @@ def size(self, path, original=handler.ftp_SIZE):    # The file "a.7" is said to 
     return self.respond("213 " + claimed) if lies else original(self, path)
 handler.ftp_SIZE = size
 handler.ftp_APPE = lambda self, path, original=handler.ftp_APPE: (
-    self.ftp_STOR(path) if path.endswith("/replaced") else original(self, path))
+    self.ftp_STOR(path) if path.endswith("/replaced") else
+    self.respond("451 Append not permitted.") if path.endswith("/once") and os.path.exists(path) else
+    original(self, path))
 def received(self, path):    # The file "cut" has the size at which the next upload is left hanging.
     if (cut := pathlib.Path("cut")).exists():
         os.truncate(path, int(cut.read_text()))
@@ -250,6 +252,13 @@ def replaces_its_fragment_in_a_drop_folder(box, server):
     expect(server.files(), {"out/1": b"a=123"})
 
 
+def starts_over_if_it_may_not_complete_its_fragment(box, server):
+    interrupt_upload(box, server, b"once=123", 2, outputAppend=True)
+    box.serve()
+    box.wait_for("writer", sent=1)
+    expect(server.files(), {"out/once": b"once=123"})
+
+
 def leaves_a_fragment_that_it_may_not_replace(box, server):
     interrupt_upload(box, server, b"a=123", 2, outputPattern="${COUNT}")
     (box.folder / "STOR").write_text("550 Not allowed.")
@@ -401,6 +410,7 @@ files.check_server(
         returns_to_the_name_that_it_has_moved_to,
         a_repair_returns_to_its_fragment,
         replaces_its_fragment_in_a_drop_folder,
+        starts_over_if_it_may_not_complete_its_fragment,
         leaves_a_fragment_that_it_may_not_replace,
         a_temporary_upload_owns_no_fragment,
         warns_of_a_fragment_in_a_hidden_file,

@@ -115,6 +115,7 @@ class Vsftpd(FileServer):
 
     def start(self):
         lines = ["listen=YES", "listen_ipv6=NO", "listen_address=127.0.0.1", "write_enable=YES"]
+        lines += ["data_connection_timeout=15"]  # A dead upload would lock its file for 300 s.
         if self.uses_tls:
             issued = self.issue_certificate()
             lines += ["ssl_enable=YES", f"rsa_cert_file={issued.cert}"]
@@ -184,8 +185,6 @@ class Postfix(Server):
         own = "inet_interfaces=127.0.0.1", "inet_protocols=ipv4", "mydestination=localhost"
         no_relaying = "default_transport=error", "relay_transport=error"
         output("postconf", "-e", *own, *no_relaying)
-        pathlib.Path("/etc/mailname").write_text("localhost\n")
-        output("newaliases")
         box.peer(["postfix", "start-fg"], 25, env=environment)
 
     def writer(self, seconds):

@@ -383,9 +383,15 @@ Result<ValueMap> RemoteWriter::append(RemoteFileSystem &files, const QByteArray 
         rest.earlierSize = 0; // The size is checked below.
         rest.content = file.content.mid(size - own->offset);
         const Result<ValueMap> completed = uploadFile(files, path, rest, sendResult);
-        if (!completed)
+        // Some servers, such as ProFTPD, allow no append to a file that has content.
+        const bool isRefused = !completed && *rest.opening == FileOpening::None
+            && RemoteFileSystem::mayTidyUpAfter(completed.error());
+        const bool startsOver = isRefused && own->offset == 0 && files.remove(path);
+        if (!completed && !startsOver)
             return completed;
         m_claims.remove(target);
+        if (startsOver)
+            return append(files, path, std::move(file), message, sendResult);
         // The fragment may have been collected meanwhile, or the server may not really append.
         const Result<qint64> after = files.sizeOf(path);
         if (after && *after == size + rest.content.size())

@@ -135,7 +135,9 @@ struct Client::Callbacks
     static int connect(int socket, const sockaddr *address, int size, const char *, void *opaque)
     {
         const CallWatch::Scope watched(*static_cast<Client *>(opaque)->m_watch);
-        return ::connect(socket, address, socklen_t(size)) == 0 ? 0 : errno;
+        const bool hasBegun = ::connect(socket, address, socklen_t(size)) == 0
+            || errno == EINPROGRESS;
+        return hasBegun ? 0 : errno;
     }
 
     static int verify(rd_kafka_t *, const char *, int32_t, int *error, int, const char *, size_t,
