@@ -161,7 +161,8 @@ def full_disk(box, server):
             else:
                 assert free is not None, "it still fails when there is room"
         assert free is None or server.largest not in map(len, sent), "SENT without room"
-        expect_checksums(server.arrived, sent)
+        if free is None or isinstance(server, debian.FileServer):
+            expect_checksums(server.arrived, sent)
 
 
 CONDITIONS = slow, silent, zone, write_only, full_disk

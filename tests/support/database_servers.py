@@ -142,7 +142,8 @@ class MariaDb(Database):
                 f"--ssl-key={certificate.key}",
                 f"--ssl-ca={clients.cert}",
             ]
-        box.peer(
+        self.port = port
+        self.process = box.peer(
             [
                 "mariadbd",
                 *common,

@@ -193,7 +193,8 @@ class Postfix(Server):
         return "SMTP Sender", "SmtpDispatcher", server | mail
 
     def arrived(self):
-        mails = mailbox.mbox("/var/mail/" + USER)
+        file = pathlib.Path("/var/mail", USER)  # Postfix would refuse one that we have created.
+        mails = mailbox.mbox(file) if file.exists() else []
         return [checksum(mail.get_payload(decode=True).strip()) for mail in mails]
 
 
@@ -242,13 +243,20 @@ class MariaDbServer(DatabaseServer):
     def __init__(self, box, environment):
         self.mount_disk(HOME / "disk", "root")
         with mock.patch.dict(os.environ, environment):
-            self.db = MariaDb(box)
+            self.box, self.db = box, MariaDb(box)
         self.db.sql("SET GLOBAL innodb_log_file_size = 96 * 1024 * 1024")
         self.db.sql(f"CREATE TABLE sent (note LONGTEXT) DATA DIRECTORY = '{self.disk}'")
         self.db.sql("CREATE TABLE t (id INTEGER, note LONGTEXT, done INTEGER)")
 
     def url(self, seconds):
         return f"{self.db.url}?socketTimeout={seconds}000"
+
+    def leave_free(self, size):
+        super().leave_free(size)
+        if size is None:  # InnoDB aborts if it has no room for a rollback.
+            self.box.stop_peer(self.db.process)
+            self.box.peer(self.db.process.args, self.db.port)
+            self.db.sql("SELECT 1")
 
     def allow_only_writing(self):
         self.db.sql("GRANT INSERT ON lab.sent TO w IDENTIFIED BY 'w'")

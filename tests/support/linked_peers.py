@@ -174,7 +174,7 @@ class MariaDbTables(Tables):
     def __init__(self, box):
         self.db = MariaDb(box)
         self.db.sql("SET GLOBAL max_connect_errors = 100000")
-        self.port = int(self.db.url.split(":")[-1].removesuffix("/lab"))
+        self.port = self.db.port
 
     def url(self, port, seconds):
         limits = f"socketTimeout={seconds}000&connectTimeout={seconds}000"
