@@ -90,8 +90,7 @@ QByteArray withFileWriter(const QByteArray &example, const QString &folder)
     PropertyTree channel = *readElement(example);
     PropertyTree &destination = *channel.find("destinationConnectors/connector");
     makeFileWriter(destination, folder);
-    if (isAwaitedBySender(channel, destination))
-        destination.set("properties/destinationConnectorProperties/queueEnabled", "false");
+    removeQueueIfAwaited(channel, destination);
     return writeProperties(channel);
 }
 

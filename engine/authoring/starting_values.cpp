@@ -21,8 +21,8 @@ constexpr char afterSourceTransformer[] = "Auto-generate (After source transform
 constexpr char startingBinaryTypes[] =
     "application/(?!.*hl7|edi).*(?<!json|xml)$|image/.*|video/.*|audio/.*";
 // Message IDs begin again when a channel is deleted and made anew, so the name has the time too.
-constexpr char startingFileStem[] = "${channelName}-${SYSTIME}-${message.messageId}";
-// With only the original name, a moved file would replace an earlier one.
+constexpr char startingFileStem[] = "${SYSTIME}-${message.messageId}";
+// With only the original name, OIE would replace a file that it has moved earlier.
 constexpr char startingMovedName[] = "${SYSTIME}-${originalFilename}";
 constexpr char startingKafkaKey[] = "${message.patientId}";
 
@@ -72,7 +72,8 @@ const std::vector<StartingValue> &startingTable()
         {"Document Writer", "outputPattern", QByteArray(startingFileStem) + ".pdf"},
         {"Document Writer", "pluginProperties/millrace.FileExists/action", "ERROR"},
         {"Document Writer", "template",
-         R"(<html><body><pre style="white-space: pre-wrap">${message.encodedData}</pre></body></html>)"},
+         R"(<html><body><pre style="white-space: pre-wrap">)"
+         "${XmlUtil.encode($message.encodedData)}</pre></body></html>"},
     };
     return table;
 }
@@ -234,6 +235,12 @@ bool isAwaitedBySender(const PropertyTree &document, const PropertyTree &destina
     return std::ranges::any_of(keys, [&](const QString &key) {
         return !key.isEmpty() && (response == key || script.contains(u"'%1'"_s.arg(key)));
     });
+}
+
+void removeQueueIfAwaited(const PropertyTree &document, PropertyTree &destination)
+{
+    if (isAwaitedBySender(document, destination))
+        destination.child("properties")->set(startingQueueKey, "false");
 }
 
 } // namespace millrace::authoring

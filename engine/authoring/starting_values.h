@@ -26,5 +26,7 @@ bool startsWithQueue(const ConnectorTypeInfo &type);
 /// Returns whether the source's response is made from that of `destination`, an element of
 /// `document`. With a queue, the sender would not learn what became of its message.
 bool isAwaitedBySender(const PropertyTree &document, const PropertyTree &destination);
+/// Turns off the queue of a new `destination` for which isAwaitedBySender() holds.
+void removeQueueIfAwaited(const PropertyTree &document, PropertyTree &destination);
 
 } // namespace millrace::authoring

@@ -171,6 +171,31 @@ std::pair<QString, QString> withoutRandomWords(const TestDifference &difference,
             after.at(key).mask(*difference.actual, before.at(key))};
 }
 
+bool affects(const std::vector<TestDifference> &differences, MetaDataId destination)
+{
+    return std::ranges::any_of(differences, [destination](const TestDifference &each) {
+        return !each.isIgnored
+            && (each.part == u"source/status" || connectorOfPart(each.part) == destination);
+    });
+}
+
+// A setting without a variable, such as a timeout, is not a part of the message.
+bool changesContent(const std::vector<TestDifference> &differences,
+                    const ConnectorConfig &destination)
+{
+    const PropertyTree &settings = destination.properties;
+    const bool runsScript = settings.flag("useScript", settings.child("script") != nullptr);
+    return std::ranges::any_of(differences, [&](const TestDifference &each) {
+        if (each.isIgnored || connectorOfPart(each.part) != destination.metaDataId)
+            return false;
+        const QString kind = each.part.section(u'/', 1, 1);
+        if (kind != u"settings")
+            return kind == u"sent" || (runsScript && kind == u"encoded");
+        const PropertyTree *setting = settings.child(each.part.section(u'/', 2, 2).toUtf8());
+        return setting && writeProperties(*setting).contains('$');
+    });
+}
+
 } // namespace
 
 void RandomValueFinder::compare(const ReplayedMessage &stored, const ReplayedMessage &rerun,
@@ -390,30 +415,36 @@ void HistoryAggregator::compare(const ReplayedMessage &stored, const ReplayedMes
     } else {
         countDirection(message, message, rerun.message, differences);
     }
-    noteChangedOutput(message, differences);
+    noteChangedOutput(stored, rerun, differences);
     count(message.messageId, differences);
 }
 
-void HistoryAggregator::noteChangedOutput(const Message &stored, const Differences &differences)
+void HistoryAggregator::noteChangedOutput(const ReplayedMessage &stored,
+                                          const ReplayedMessage &rerun, const Differences &ofEdit)
 {
-    static const QStringList outputs{u"status"_s, u"encoded"_s, u"sent"_s, u"settings"_s};
-    std::set<MetaDataId> changed;
-    for (const TestDifference &each : differences.list) {
-        if (!each.isIgnored && outputs.contains(each.part.section(u'/', 1, 1)))
-            changed.insert(connectorOfPart(each.part));
-    }
-
-    const bool isCopy = stored.originalId && !stored.importId;
-    const bool hasLeftSource = stored.connectorMessages.size() > 1;
+    const Message &message = stored.message;
+    std::optional<Differences> fromStored; // Comparing is slow, and seldom needed.
     for (const ConnectorConfig &destination : m_channel.destinations) {
         const MetaDataId id = destination.metaDataId;
-        if (isCopy && hasLeftSource && !connectorAt(stored, id))
-            continue; // It was resent only to other destinations.
+        const ConnectorMessage *was = connectorAt(message, id);
+        const ConnectorMessage *is = connectorAt(rerun.message, id);
         std::vector<MessageId> &ids = m_report.outputChanged[id];
+        const bool isCopy = message.originalId && !message.importId;
+        if (isCopy && !was)
+            continue; // The original stands for it.
         if (isCopy)
-            std::erase(ids, *stored.originalId);
-        if (changed.contains(id))
-            ids.push_back(stored.messageId);
+            std::erase(ids, *message.originalId);
+
+        const bool isWaiting = was && was->status == MessageStatus::Queued;
+        if (isWaiting || !is || !is->sent || !affects(ofEdit.list, id))
+            continue;
+
+        // The receiver may have got this very output from a version before the deployed one.
+        if (was && was->sent && !fromStored)
+            fromStored = compareWithStored(stored, rerun, m_channel);
+        const bool wasOffered = was && (was->sent || was->status == MessageStatus::Sent);
+        if (!wasOffered || changesContent((was->sent ? *fromStored : ofEdit).list, destination))
+            ids.push_back(message.messageId);
     }
 }
 

@@ -155,7 +155,7 @@ void tst_TestAChannel::savesAMessageAsATestAndRunsIt()
     keepScreen(*m_user->find("testDialog"), u"tests-1-dialog"_s);
     QVERIFY(m_user->clickTab("testTabs", u"Replies"_s));
     QVERIFY(m_user->choose("testReply3", u"Timeout"_s));
-    QVERIFY(textOf("testExpected").contains(u"D3 Ward list · Status: ERROR"));
+    QVERIFY(textOf("testExpected").contains(u"D3 Ward list · Status: QUEUED"));
     keepScreen(*m_user->find("testDialog"), u"tests-2-replies"_s);
     saveDialog();
     const ChannelTest saved = savedTests().at(1);

@@ -12,6 +12,7 @@
 #include "engine/authoring/channel_templates.h"
 #include "engine/authoring/connector_types.h"
 #include "engine/authoring/documents.h"
+#include "engine/authoring/starting_values.h"
 #include "engine/base/literals.h"
 
 #include <QDateTime>
@@ -126,6 +127,8 @@ Result<PropertyTree> channelFromTemplate(const CommandLine &line, QString &folde
     PropertyTree channel = authoring::channelFrom(recipe, {name, int(port), folder});
     RETURN_IF_ERROR(
         applyConnectorOptions(line, u"--set-source"_s, channel.find("sourceConnector/properties")));
+    if (PropertyTree *destination = channel.find("destinationConnectors/connector"))
+        authoring::removeQueueIfAwaited(channel, *destination);
     RETURN_IF_ERROR(applyConnectorOptions(
         line, u"--set-destination"_s, channel.find("destinationConnectors/connector/properties")));
     return channel;

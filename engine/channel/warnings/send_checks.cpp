@@ -5,6 +5,7 @@
 #include "engine/channel/scripts/script_contexts.h"
 #include "engine/channel/warnings/known_damage.h"
 #include "engine/channel/warnings/payload_structure.h"
+#include "engine/datatype/hl7v2/hl7v2_header.h"
 #include "engine/datatype/hl7v2/response_validator.h"
 #include "engine/model/message/run_record.h"
 
@@ -15,6 +16,21 @@
 namespace millrace {
 
 namespace {
+
+// The template can send another header than that of Encoded, so Sent is searched for one too.
+bool answersMessage(const QByteArray &controlId, const ConnectorMessage &message)
+{
+    const QByteArray encoded = message.encoded ? message.encoded->data : QByteArray();
+    const QByteArray own = controlIdOf(encoded, {});
+    if (controlId.isEmpty() || controlId == own)
+        return true;
+
+    const QByteArray sent = message.sent ? message.sent->data : QByteArray();
+    if (own.isEmpty())
+        return encoded.contains(controlId) || sent.contains(controlId);
+    const qsizetype header = sent.indexOf("MSH|");
+    return header >= 0 && controlId == controlIdOf(sent.sliced(header), {});
+}
 
 // Returns the text of a setting and of all its entries.
 QByteArrayList textsOfSetting(const PropertyTree &setting)
@@ -312,10 +328,8 @@ std::optional<SendResult> resultOfIgnoredNack(const Destination &destination,
         return std::nullopt;
 
     // A late answer to another message says nothing about this one.
-    const std::optional<Content> &content = message.encoded ? message.encoded : message.sent;
-    const bool isForThis = content
-        && content->data.contains(acknowledgedControlId(response.message));
-    return isForThis ? SendResult::Refused : SendResult::MayHaveArrived;
+    return answersMessage(refusedControlId(response.message), message) ? SendResult::Refused
+                                                                       : SendResult::MayHaveArrived;
 }
 
 } // namespace millrace

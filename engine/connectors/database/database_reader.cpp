@@ -124,11 +124,11 @@ bool readsSameRows(const PropertyTree &properties)
         && !sql.contains(timeCondition);
 }
 
-// A script, or a query that changes rows, can mark them itself.
+// A script can mark the rows itself.
 bool lacksStatementToMarkRows(const PropertyTree &properties)
 {
     return properties.number("updateMode", 1) != 1 && properties.trimmed("update").isEmpty()
-        && !properties.flag("useScript", false) && !changesRows(properties.value("select"));
+        && !properties.flag("useScript", false) && readsSameRows(properties);
 }
 
 std::vector<SettingProblem> databaseReaderWarnings(const PropertyTree &properties)

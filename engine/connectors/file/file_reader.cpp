@@ -278,8 +278,8 @@ Result<FileReaderSettings> FileReaderSettings::from(const PropertyTree &properti
 
     for (const AfterProcessingAction &how :
          {s.afterProcessing, s.errorReading, s.errorResponse.value_or(AfterProcessingAction())}) {
-        const std::optional<QByteArray> subfolder = subfolderNamedBy(how.folder.source());
-        if (subfolder && how.action == FileAction::Move)
+        // It still has the files that were moved before the action was changed.
+        if (const std::optional<QByteArray> subfolder = subfolderNamedBy(how.folder.source()))
             s.listing.skippedFolders.append(*subfolder);
     }
     return s;

@@ -214,7 +214,11 @@ private:
 
         kafka::Position next = record.position;
         ++next.offset;
-        RETURN_IF_ERROR(commit(consumer, {next}, stop));
+        if (const Result<void> committed = commit(consumer, {next}, stop); !committed) {
+            if (m_waitsForDelivery && stop.stop_requested())
+                context().rememberInput(kafkaInputId(record));
+            return committed;
+        }
         m_uncommitted.erase(partition);
         m_begun.insert(partition);
         if (isRemembered)

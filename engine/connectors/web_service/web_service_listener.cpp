@@ -151,8 +151,12 @@ void WebServiceListener::acceptMessage(HttpExchange &exchange)
         sender.warnIfGone(result);
         // An empty reply would not tell the sender of the failure, as an HL7 acknowledgment does.
         const std::optional<Response> &response = result.response;
-        const bool needsFault = response && response->status == MessageStatus::Error
-            && response->message.isEmpty();
+        // After the destinations have run, a fault could make the sender repeat what some have got.
+        const bool respondsBeforeSending = properties().trimmed(
+                                               "sourceConnectorProperties/responseVariable")
+            == u"Auto-generate (After source transformer)";
+        const bool needsFault = respondsBeforeSending && response
+            && response->status == MessageStatus::Error && response->message.isEmpty();
         const SoapFault fault(SoapFault::Kind::Receiver, u"The message could not be processed"_s);
         const Result<void> sent = exchange.respond(
             needsFault ? utf8Reply(500, mediaType, faultEnvelope(m_version, fault))

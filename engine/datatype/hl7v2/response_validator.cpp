@@ -138,4 +138,19 @@ QByteArray negativeAcknowledgementCode(const QByteArray &reply)
     return {};
 }
 
+QByteArray refusedControlId(const QByteArray &reply)
+{
+    const QByteArray start = "MSA|" + negativeAcknowledgementCode(reply) + '|';
+    const qsizetype at = reply.indexOf(start);
+    if (at < 0)
+        return acknowledgedControlId(reply);
+
+    // In XML or JSON, markup or an escaped line break can end the field.
+    const auto begin = reply.begin() + at + start.size();
+    const auto end = std::find_if(begin, reply.end(), [](char each) {
+        return QByteArrayView("|\r\n<&]\\\"").contains(each);
+    });
+    return QByteArray(begin, end - begin);
+}
+
 } // namespace millrace

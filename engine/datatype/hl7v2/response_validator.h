@@ -25,5 +25,7 @@ QByteArray acknowledgedControlId(const QByteArray &reply);
 bool isNegativeAcknowledgement(const QByteArray &reply);
 /// Returns that code, or an empty array.
 QByteArray negativeAcknowledgementCode(const QByteArray &reply);
+/// Returns MSA-2 of such a reply, or an empty array if it has none.
+QByteArray refusedControlId(const QByteArray &reply);
 
 } // namespace millrace

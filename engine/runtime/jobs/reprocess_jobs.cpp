@@ -257,6 +257,9 @@ Result<void> ReprocessJobs::finishSuperseded(const SendSet &finished)
         // A job that has not begun is about to.
         if (job.state == JobState::Finished || job.state == JobState::Running || job.run == 0)
             continue;
+        // A new resend leaves out what it has sent only while it stays canceled.
+        if (job.state == JobState::Canceled && job.position >= job.total)
+            continue;
         Result<std::vector<ReprocessItem>> items = m_jobs.items(job);
         if (!items)
             continue;

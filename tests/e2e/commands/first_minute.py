@@ -90,6 +90,7 @@ def examples_and_templates_have_no_problems(box):
         r"(?m)^  ([a-z][\w-]+) {2,}(.*)", box.output("help", "create-channel")
     ):
         values = {"--port": reserve_port(), "--folder": box.folder / name}
+        values["--to"] = f"127.0.0.1:{reserve_port()}"
         options = [f"{key}={value}" for key, value in values.items() if key in help]
         box.run("create-channel", name, "--name", name, *options)
     found = [(each["channel"], each["code"]) for each in box.json("validate")]

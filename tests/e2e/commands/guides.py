@@ -61,7 +61,11 @@ def templates(box):
     ):
         options = [
             f"--{key}={value}"
-            for key, value in [("port", reserve_port()), ("folder", box.folder / name)]
+            for key, value in [
+                ("port", reserve_port()),
+                ("folder", box.folder / name),
+                ("to", f"127.0.0.1:{reserve_port()}"),
+            ]
             if f"--{key}" in help
         ]
         box.output("create-channel", name, "--name", name, *options)

@@ -12,8 +12,8 @@ from scripted_peers import Http, Peer, http_sender
 COUNT = 50  # More than the examples of a difference.
 
 
-def channel(box, peers, step="1;", rule="return true;"):
-    senders = [http_sender(peer, content="${message.encodedData}") for peer in peers]
+def channel(box, peers, step="1;", rule="return true;", **settings):
+    senders = [http_sender(peer, content="${message.encodedData}", **settings) for peer in peers]
     return chain(box, destination(box, senders[0], step), destination(box, senders[1], rule=rule))
 
 
@@ -48,6 +48,25 @@ def each_receiver_gets_what_an_edit_changes_for_it_once(box):
 
     (again,) = box.json("check-history", "--channel", "out", "--json", code=None)
     expect(again["outputChanged"], [])
+
+
+@check
+def a_receiver_that_has_the_output_already_is_not_listed(box):
+    peers = Peer(box, Http), Peer(box, Http)
+    accept(*peers)
+    box.serve(channel(box, peers))
+    box.send_all("out", ["1"])
+    box.serve(channel(box, peers, step="msg += '?';"))  # A bad deployment.
+    box.send_all("out", ["2"])
+
+    def listed(edited):
+        (report,) = box.json("check-history", "--channel-file", edited, "--json", code=None)
+        return report["outputChangedByDestination"]
+
+    expect(listed(channel(box, peers)), {"1": [2], "2": []})
+    box.serve(channel(box, peers))
+    expect(listed(channel(box, peers, socketTimeout=1234)), {"1": [], "2": []})
+    expect(listed(channel(box, peers, rule="return false;")), {"1": [], "2": []})
 
 
 if __name__ == "__main__":

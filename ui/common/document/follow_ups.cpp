@@ -30,6 +30,11 @@ QByteArray appliedRuleKey(const SettingRule &rule)
     return TypeMemory::lastingPrefix + ("rule " + rule.keys.join(' '));
 }
 
+QByteArray earlierQueueKey()
+{
+    return TypeMemory::lastingPrefix + QByteArray("queue");
+}
+
 enum class Queue { Off, On };
 enum class QueueUse {
     Possible,
@@ -253,7 +258,7 @@ private:
         if (use == oldUse || (old.type == now.type && hasQueue != old.hasQueue()))
             return;
 
-        const std::optional<PropertyTree> earlier = recall(*now.element, "queue");
+        const std::optional<PropertyTree> earlier = recall(*now.element, earlierQueueKey());
         const bool isUntouched = now.wasChosen();
         if (use == QueueUse::Possible) {
             const bool hadQueue = earlier ? earlier->text == "true"
@@ -265,7 +270,7 @@ private:
         if (hasQueue)
             change(queueChange(id, Queue::Off), use == QueueUse::Impossible || isUntouched);
         if (oldUse == QueueUse::Possible)
-            remember(m_document, *connectorElement(m_document, id), "queue",
+            remember(m_document, *connectorElement(m_document, id), earlierQueueKey(),
                      {{}, {}, hasQueue ? "true" : "false", {}});
     }
 

@@ -366,6 +366,10 @@ void TestDialog::showRecording(const Result<TestRecording> &recording, RunPermis
     if (recording && recording->calls != m_draft.test.calls) {
         m_draft.test.calls = recording->calls;
         m_calls->setContent(recording->calls, m_shown);
+        if (permission.recorded) {
+            m_hasRealCalls = true;
+            m_patientData = PatientData::Unchosen;
+        }
         if (!m_identified || permission.recorded) {
             m_notice->show(MessageBar::Kind::Warning,
                            tr("A test is kept until you delete it, and can end up in git."),
@@ -427,9 +431,12 @@ QStringList TestDialog::savedFreeText() const
 
 void TestDialog::askAboutPatientData()
 {
-    const QString remains = m_identified
-        ? tr("The free text in %1 was not de-identified.").arg(savedFreeText().join(u", "_s))
-        : tr("This stored message was not de-identified.");
+    QString remains = tr("This stored message was not de-identified.");
+    if (m_hasRealCalls)
+        remains = tr("The replies to the recorded calls were not de-identified.");
+    else if (m_identified)
+        remains =
+            tr("The free text in %1 was not de-identified.").arg(savedFreeText().join(u", "_s));
     const auto save = [this] {
         m_patientData = PatientData::Chosen;
         accept();
@@ -447,7 +454,7 @@ void TestDialog::accept()
 {
     if (!m_save->isEnabled() || !takeEdits())
         return;
-    const bool mayIdentify = !m_identified || !savedFreeText().isEmpty();
+    const bool mayIdentify = !m_identified || m_hasRealCalls || !savedFreeText().isEmpty();
     if (m_patientData == PatientData::Unchosen && mayIdentify)
         return askAboutPatientData();
 

@@ -72,6 +72,7 @@ private:
     Original<ChannelTest> m_original;
     std::optional<TestDraft> m_identified; ///< What m_draft was before it was de-identified.
     QStringList m_freeText; ///< The fields that de-identification has left.
+    bool m_hasRealCalls = false; ///< Whether calls were recorded from the real servers.
     PatientData m_patientData = PatientData::Chosen;
     QStringList m_proposed; ///< Each rule is proposed only once.
     QFuture<Result<TestRecording>> m_recording;

@@ -182,7 +182,7 @@ QWidget *StartPage::makeChoices()
         tr("A workspace, a clone of Millrace or mirthSync files, or an empty folder."),
         tr("Ctrl+O"));
 
-    const int columns = int(offeredTemplates().size() + 1) / 2;
+    constexpr int columns = 3;
     auto *buttons = new QGridLayout;
     buttons->setSpacing(scaled(8, this));
     for (size_t at = 0; at < offeredTemplates().size(); ++at) {
