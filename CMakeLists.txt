@@ -1,19 +1,25 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-cmake_minimum_required(VERSION 3.22)
+cmake_minimum_required(VERSION 4.4)
 project(millrace VERSION 1.6.0 LANGUAGES C CXX
     DESCRIPTION "A workbench that builds, runs and debugs healthcare message channels")
 # "dev" until this version is released, and empty in the commit of the release.
 set(MILLRACE_PRERELEASE "")
 
-set(CMAKE_CXX_STANDARD 20)
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16)
+    message(FATAL_ERROR "Millrace needs GCC 16 or later, and this is ${CMAKE_CXX_COMPILER_VERSION}")
+endif()
+
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_POSITION_INDEPENDENT_CODE ON)
 # All modules end up in one executable. Without this, -fPIC keeps their functions from being inlined.
 add_compile_options($<$<CONFIG:RelWithDebInfo,Release>:-fno-semantic-interposition>)
-# Debian's GCC does this by default, and Clang does not.
+# Only some builds of GCC do this by default.
 add_link_options(LINKER:--as-needed)
+# The systems that run the packages have an older C++ library than the compiler's.
+add_link_options($<$<CONFIG:RelWithDebInfo,Release>:-static-libstdc++>)
 
 option(MILLRACE_TESTS "Build the tests" ON)
 option(MILLRACE_FUZZ "Build the fuzzers; needs clang, as the preset \"fuzz\" has it" OFF)

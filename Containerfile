@@ -6,6 +6,12 @@
 ARG BASE_IMAGE=docker.io/library/debian:12
 FROM $BASE_IMAGE
 
+COPY --from=docker.io/mambaorg/micromamba:2 /bin/micromamba /usr/local/bin/
+COPY packaging/toolchain.sh /opt/setup/packaging/
+RUN apt-get update && apt-get install --yes --no-install-recommends ca-certificates \
+    && /opt/setup/packaging/toolchain.sh /opt/tools && micromamba clean --all --yes
+ENV PATH=/opt/tools/bin:$PATH
+
 COPY packaging/packages.sh packaging/quickjs.sh /opt/setup/packaging/
 WORKDIR /opt/setup
 RUN bash -euo pipefail -c '. packaging/packages.sh; \

@@ -12,7 +12,7 @@ rm -rf $tree/profiles
 status=0
 MILLRACE_PRESET=coverage packaging/test.sh "$@" || status=$?
 
-llvm-profdata-19 merge -sparse $tree/profiles/*.profraw -o $tree/coverage.profdata
+llvm-profdata-22 merge -sparse $tree/profiles/*.profraw -o $tree/coverage.profdata
 options=(-instr-profile=$tree/coverage.profdata)
 for program in $tree/app/millrace $tree/app/millrace-server $tree/tests/*_tests; do
     if [ -f "$program" ] && grep -q __llvm_covmap "$program"; then
@@ -21,7 +21,7 @@ for program in $tree/app/millrace $tree/app/millrace-server $tree/tests/*_tests;
 done
 mapfile -t folders < <(sed -n 's/^MILLRACE_COVERAGE:[A-Z]*=//p' $tree/CMakeCache.txt | tr ';' '\n' \
     | sed 's|^|engine/|')
-llvm-cov-19 show "${options[@]}" -show-instantiations=false -sources "${folders[@]}" >$tree/lines.txt
-llvm-cov-19 report "${options[@]}" -show-region-summary=false -show-branch-summary=false \
+llvm-cov-22 show "${options[@]}" -show-instantiations=false -sources "${folders[@]}" >$tree/lines.txt
+llvm-cov-22 report "${options[@]}" -show-region-summary=false -show-branch-summary=false \
     -sources "${folders[@]}"
 exit $status

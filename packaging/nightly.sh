@@ -6,7 +6,6 @@
 #
 #   suite         runs all tests with their further seeds, themes, sizes and languages
 #   release       builds the programs of the packages and the benchmarks, and runs the golden cases
-#   gcc           builds everything with plain CMake and the system's compiler, and runs the short tests
 #   non-unity     compiles every source by itself, which finds missing includes
 #   asan, tsan    runs all tests under the sanitizer
 #   tidy          runs clang-tidy on all sources
@@ -46,13 +45,6 @@ run_part() {
         check_warnings package millrace millrace-server benchmarks
         ctest --test-dir build/package --parallel "$(nproc)" --output-on-failure --no-tests=error -L cases
         ;;
-    gcc)
-        prepare
-        cmake -B build/gcc -G Ninja
-        configure_and_build gcc
-        check_warnings gcc
-        ctest --test-dir build/gcc --parallel "$(nproc)" --output-on-failure --no-tests=error -L short
-        ;;
     non-unity)
         prepare
         configure_and_build debug
@@ -74,7 +66,7 @@ run_part() {
     esac
 }
 
-parts=(suite release gcc non-unity asan tsan tidy fuzz accounting soak soak-postgres interop)
+parts=(suite release non-unity asan tsan tidy fuzz accounting soak soak-postgres interop)
 [ $# -gt 0 ] || set -- "${parts[@]}"
 for part in "$@"; do
     if [[ " ${parts[*]} " != *" $part "* ]]; then

@@ -5,19 +5,15 @@
 
 # Build dependencies. The names are the same in Debian 12 and 13.
 build_packages=(
-    cmake ninja-build g++ pkg-config libboost-dev
+    ninja-build g++ pkg-config libboost-dev
     libmariadb-dev unixodbc-dev libssh-dev libargon2-dev libsmbclient-dev libarchive-dev
     qt6-base-dev qt6-base-dev-tools qt6-svg-dev qt6-tools-dev qt6-l10n-tools libqscintilla2-qt6-dev libqt6sql6-sqlite
     libsqlite3-dev libpq-dev libqt6sql6-psql libzstd-dev libspdlog-dev libxml2-dev libxslt1-dev libicu-dev
     libcurl4-openssl-dev zlib1g-dev libssl-dev libdcmtk-dev libjpeg-dev libpoppler-qt6-dev libcli11-dev qtkeychain-qt6-dev
-    default-jdk-headless librhino-java libjtds-java libqpid-proton11-dev libvalijson-dev
+    librhino-java libjtds-java libqpid-proton11-dev libvalijson-dev
     libxmlsec1-dev libgmime-3.0-dev librdkafka-dev
     nlohmann-json3-dev libdtl-dev
 )
-# The preferred compiler. Other systems may not offer it, and then build with g++.
-if grep -Eqsx 'VERSION_CODENAME=(bookworm|trixie)' /etc/os-release; then
-    build_packages+=(clang-19)
-fi
 # Optional: the UI's fonts and the translations of Qt's own texts.
 ui_packages=(fonts-inter fonts-jetbrains-mono qt6-translations-l10n qt6-wayland)
 # Optional: for the PDF files of the Document Writer. Without python3-munkres, apt would choose SciPy
@@ -38,7 +34,7 @@ full_suite_packages=(dcmtk iproute2 mount strace python3-aiosmtpd python3-hl7 py
 archive_packages=("${ui_packages[@]}" fonts-dejavu-core g++ libqt6sql6-psql libqt6sql6-sqlite librhino-java
     libsecret-1-0 libsmbclient-dev patchelf qt6-qpa-plugins tzdata xz-utils)
 # Only for the preset asan and packaging/fuzz.sh.
-sanitizer_packages=(libclang-rt-19-dev llvm-19) # The second names the functions in stack traces.
+sanitizer_packages=(clang-22 libclang-rt-22-dev llvm-22) # The last names the functions in stack traces.
 fuzz_packages=(python3 "${sanitizer_packages[@]}")
 # Only for the soak test, which operates a window.
 soak_packages=(xvfb xdotool)

@@ -24,6 +24,7 @@ announce_duration() {
 
 build_on_host() {
     program=$top/build/release/app/millrace
+    require_toolchain
     announce_duration
     install_packages "${build_packages[@]}" "${ui_packages[@]}" "${pdf_packages[@]}" "${map_packages[@]}" \
         "${speed_packages[@]}"

@@ -39,28 +39,54 @@ duration_of() {
     echo "$(($1 / jobs / 3 + 1)) to $(($1 / jobs + 2)) minutes"
 }
 
+# has_version MINIMUM COMMAND…: checks the first version number that the command prints.
+has_version() {
+    local found
+    found=$("${@:2}" 2>&1 | grep -Eom 1 '[0-9]+(\.[0-9]+)*' | sed -n 1p) || return
+    printf '%s\n' "$1" "$found" | sort --version-sort --check=quiet
+}
+
+# Prints the build tools that are missing or too old. Debian 12 and 13 have only older ones.
+missing_tools() {
+    has_version 16 g++ -dumpfullversion || echo "GCC 16"
+    has_version 4.4 cmake --version || echo "CMake 4.4"
+    has_version 25 env -u JAVA_TOOL_OPTIONS javac --version || echo "JDK 25"
+}
+
+require_toolchain() {
+    local missing
+    missing=$(missing_tools)
+    [ -n "$missing" ] || return 0
+    printf '%s\n' "Millrace needs these, or later versions, on the PATH: ${missing//$'\n'/, }" \
+        "With micromamba, this installs them: packaging/toolchain.sh build/tools && export PATH=\$PWD/build/tools/bin:\$PATH" \
+        "To build in a container instead, install Podman and run: export MILLRACE_CONTAINER=podman" >&2
+    exit 1
+}
+
 # configure PRESET
 configure() {
-    [ ! -f "build/$1/build.ninja" ] || return 0
+    require_toolchain
+    # CMake keeps the compiler and the paths that it has found first.
+    local version
+    version=$(g++ -dumpfullversion)
+    if [ -f "build/$1/build.ninja" ] && [ "$(cat "build/$1/gcc_version" 2>/dev/null)" = "$version" ]; then
+        return 0
+    fi
 
     say "Configuring build/$1"
-    local options=()
-    if ! command -v clang++-19 >/dev/null; then
-        say "Clang 19 is not installed: using the system's compiler, which may take longer"
-        options+=(-DCMAKE_CXX_COMPILER="${CXX:-c++}")
-    fi
-    cmake --preset "$1" "${options[@]}"
+    cmake --preset "$1" --fresh
+    echo "$version" >"build/$1/gcc_version"
 }
 
 # remove_stale_headers TREE: removes the precompiled headers whose inputs apt has replaced. Those
-# keep the date of their package, so Ninja would see no change, and Clang would refuse to compile.
+# keep the date of their package, so Ninja would see no change, and would keep what is out of date.
 remove_stale_headers() {
     local header inputs
     while read -r header; do
         mapfile -t inputs < <(ninja -C "$1" -t deps "$header" | sed -n 's|^ \+\(/usr/\)|\1|p')
         [ ${#inputs[@]} != 0 ] || continue
         [ -z "$(find "${inputs[@]}" -cnewer "$1/$header" -print -quit 2>&1)" ] || rm "$1/$header"
-    done < <(find "$1" -name '*.pch' -printf '%P\n')
+    done < <(find "$1" -name '*.[gp]ch' -printf '%P\n')
 }
 
 # configure_and_build PRESET [TARGET]…

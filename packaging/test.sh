@@ -107,6 +107,7 @@ if [ "$engine" != none ]; then
 fi
 set -- "${ctest_options[@]}"
 
+require_toolchain
 [ $scope = selection ] || announce_duration
 install_packages "${build_packages[@]}" "${ui_packages[@]}" "${test_packages[@]}" "${speed_packages[@]}"
 [ "$preset" != asan ] || install_packages "${sanitizer_packages[@]}"

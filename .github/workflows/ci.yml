@@ -29,6 +29,7 @@ jobs:
           path: ~/.cache/ccache
           key: ccache-${{ matrix.debian }}-${{ github.sha }}
           restore-keys: ccache-${{ matrix.debian }}-
+      - uses: ./.github/actions/toolchain
       - run: .ci/run
 
   release:
@@ -43,6 +44,7 @@ jobs:
       # Without git, the version would not name the commit.
       - run: apt-get update && apt-get install --yes git && git config --global safe.directory '*'
       - uses: actions/checkout@v4
+      - uses: ./.github/actions/toolchain
       - run: packaging/release.sh
       - name: Check that the tag names this version
         run: test -e "build/dist/millrace-${GITHUB_REF_NAME#v}-oci.tar"
@@ -58,7 +60,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [suite, release, gcc, non-unity, asan, tsan, tidy, fuzz, accounting, soak, soak-postgres, interop]
+        part: [suite, release, non-unity, asan, tsan, tidy, fuzz, accounting, soak, soak-postgres, interop]
     runs-on: ubuntu-latest
     container: debian:12
     timeout-minutes: 300
@@ -68,4 +70,5 @@ jobs:
       - uses: actions/checkout@v4
         with:
           fetch-depth: 0
+      - uses: ./.github/actions/toolchain
       - run: packaging/nightly.sh ${{ matrix.part }}

@@ -101,7 +101,7 @@ millrace_add_module(millrace_authoring
 
 find_path(DTL_INCLUDE_DIR dtl/dtl.hpp REQUIRED)
 target_include_directories(millrace_authoring SYSTEM PRIVATE "${DTL_INCLUDE_DIR}")
-# dtl 1.20 has an error in a method that we do not call. Clang 19 rejects it, unless it parses only
+# dtl 1.20 has an error in a method that we do not call. Clang rejects it, unless it parses only
 # the templates that are used.
 if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
     set_source_files_properties(content/common_subsequence.cpp line_diff.cpp PROPERTIES

@@ -38,7 +38,7 @@ add_programs() {
     done
     printf '[Paths]\nPrefix=..\nPlugins=plugins\nTranslations=share/translations\n' >"$top/libexec/qt.conf"
     ln -s ../libexec/{jars,qt.conf} "$top/glibc/"
-    g++ -std=c++20 -O2 -Wall -Wextra -fno-delete-null-pointer-checks -U_FORTIFY_SOURCE -shared -fPIC -s \
+    g++ -std=c++23 -O2 -Wall -Wextra -fno-delete-null-pointer-checks -U_FORTIFY_SOURCE -shared -fPIC -s \
         packaging/archive/paths.cpp -o "$top/lib/libmillrace_paths.so"
 }
 

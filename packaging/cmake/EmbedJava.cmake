@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Building needs a JDK, for javac and jni.h. The program does not link to it.
 
-find_program(MILLRACE_JAVAC javac HINTS /usr/lib/jvm/default-java/bin REQUIRED)
-file(REAL_PATH "${MILLRACE_JAVAC}" javac_path)
+find_package(Java 25 REQUIRED COMPONENTS Development)
+file(REAL_PATH "${Java_JAVAC_EXECUTABLE}" javac_path)
 get_filename_component(javac_folder "${javac_path}" DIRECTORY)
 find_path(MILLRACE_JNI_INCLUDE jni.h HINTS "${javac_folder}/../include" REQUIRED)
 find_path(MILLRACE_JAR_FOLDER rhino.jar PATHS /usr/share/java REQUIRED
@@ -11,7 +11,8 @@ find_path(MILLRACE_JAR_FOLDER rhino.jar PATHS /usr/share/java REQUIRED
 # millrace_embed_java(<target> <variable> <source>...)
 #
 # Compiles Java sources into java_classes.h, which the target includes by the path of its module.
-# The header defines <variable> as an array for Jvm::define().
+# The header defines <variable> as an array for Jvm::define(). The classes also run on Java 17, which
+# is OIE's, because a channel's own JAR files may work on no later one.
 function(millrace_embed_java target variable)
     file(RELATIVE_PATH module "${PROJECT_SOURCE_DIR}" "${CMAKE_CURRENT_SOURCE_DIR}")
     set(header "${PROJECT_BINARY_DIR}/generated/${module}/java_classes.h")
@@ -21,7 +22,7 @@ function(millrace_embed_java target variable)
     add_custom_command(OUTPUT "${header}"
         COMMAND "${CMAKE_COMMAND}" -E rm -rf "${classes}"
         COMMAND "${MILLRACE_KEEP_WARNINGS}" --for "${header}"
-            "${MILLRACE_JAVAC}" --release 11 -encoding UTF-8 -Xlint:all,-serial,-path
+            "${Java_JAVAC_EXECUTABLE}" --release 17 -encoding UTF-8 -Xlint:all,-serial,-path
             -cp "${MILLRACE_JAR_FOLDER}/rhino.jar" -d "${classes}" ${ARGN}
         COMMAND "${CMAKE_COMMAND}" "-Dclasses=${classes}" "-Dvariable=${variable}"
             "-Dtemplate=${template}" "-Doutput=${header}" -P "${script}"

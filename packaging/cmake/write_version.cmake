@@ -8,7 +8,7 @@
 #
 # Debian sorts "~dev" before the release, and the time of the commit sorts the builds of one version.
 # The commit is left out if the source is not a git repository, or git is not installed.
-cmake_minimum_required(VERSION 3.22)
+cmake_minimum_required(VERSION 4.4)
 
 set(program_version "${version}")
 set(package_version "${version}")

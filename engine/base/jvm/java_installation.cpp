@@ -85,11 +85,11 @@ bool startsWithAny(const QString &name, const QStringList &prefixes)
 
 QStringList defaultJavaHomes()
 {
-    QStringList homes{u"/usr/lib/jvm/default-java"_s};
+    QStringList homes;
     const QString program = QStandardPaths::findExecutable(u"java"_s);
     if (!program.isEmpty())
         homes << QFileInfo(program).canonicalPath() + u"/.."_s;
-    return homes;
+    return homes << u"/usr/lib/jvm/default-java"_s;
 }
 
 // Returns the central directory of a ZIP file, which has the names of its entries as plain text.
@@ -138,7 +138,7 @@ Result<QString> findJvm()
     return Error{ErrorCode::NotFound,
                  chosen.isEmpty()
                      ? u"No Java runtime (JRE) was found. "_s + advice
-                     : u"JAVA_HOME (%1) has no Java runtime (JRE) of version 11 or later. %2, and "
+                     : u"JAVA_HOME (%1) has no Java runtime (JRE) of version 17 or later. %2, and "
                        "unset JAVA_HOME"_s.arg(chosen, advice)};
 }
 

@@ -16,7 +16,7 @@ find_program(MILLRACE_JAR jar HINTS "${javac_folder}" REQUIRED)
 set(example_jar "${CMAKE_CURRENT_BINARY_DIR}/example_library.jar")
 set(example_source "${CMAKE_CURRENT_SOURCE_DIR}/data/example_library/Counter.java")
 add_custom_command(OUTPUT "${example_jar}"
-    COMMAND "${MILLRACE_JAVAC}" --release 11 -d example_library "${example_source}"
+    COMMAND "${Java_JAVAC_EXECUTABLE}" --release 17 -d example_library "${example_source}"
     COMMAND "${MILLRACE_JAR}" --create --file "${example_jar}" -C example_library .
     DEPENDS "${example_source}"
     VERBATIM)

@@ -1,0 +1,11 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+name: toolchain
+description: Installs the compilers and interpreters that are newer than Debian's
+runs:
+  using: composite
+  steps:
+    - uses: mamba-org/setup-micromamba@v2
+      with:
+        init-shell: none
+    - run: packaging/toolchain.sh /opt/tools && echo /opt/tools/bin >>"$GITHUB_PATH"
+      shell: bash
