@@ -58,8 +58,9 @@ public:
     virtual QFuture<Result<void>> cancel(as4::TransferId id) = 0;
     /// Deletes a failed transfer with its payload. Fails with Invalid for any other.
     virtual QFuture<Result<void>> remove(as4::TransferId id) = 0;
-    /// Makes all retries and pull requests due now.
-    virtual QFuture<Result<void>> retryNow() = 0;
+    /// Makes all retries and pull requests due now, and sends the receipts again that were given
+    /// up. Returns how many of these there are.
+    virtual QFuture<Result<qint64>> retryNow() = 0;
 };
 
 /// The methods of As4Service that work over a socket; see EngineServices.

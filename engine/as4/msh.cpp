@@ -437,25 +437,41 @@ Result<void> Msh::remove(TransferId id)
     return d->outbound.remove(id);
 }
 
-void Msh::retryNow()
+Result<void> Msh::resendFailedReceipts(const QString &profile)
 {
     const TransferTable::Lock lock = d->table.lock();
+    RETURN_IF_ERROR(d->outbox.queueFailedReceipts(profile));
+    d->table.wake();
+    return {};
+}
+
+Result<qint64> Msh::retryNow()
+{
+    RETURN_IF_ERROR(resendFailedReceipts({}));
+    const TransferTable::Lock lock = d->table.lock();
+    qint64 count = 0;
     for (const Direction direction : {Direction::Outbound, Direction::Inbound}) {
         for (const auto &[profile, lane] : d->table.lanes(direction)) {
             for (const auto &[id, transfer] : lane) {
                 transfer->postponedUntil = 0;
                 if (transfer->record.isTransmitting()
                     || transfer->record.state == TransferState::Submitted
-                    || transfer->record.state == TransferState::WaitingForChannel)
+                    || transfer->record.state == TransferState::WaitingForChannel) {
                     transfer->record.due = 0;
+                    ++count;
+                }
             }
         }
     }
     const std::shared_ptr<const Configuration> configuration = d->options.configuration();
-    for (const Profile &profile : configuration->profiles)
+    for (const Profile &profile : configuration->profiles) {
         d->puller.resume(profile.name);
-    d->outbox.retryNow();
+        if (profile.direction == Direction::Inbound && profile.binding == Binding::Pull)
+            ++count;
+    }
+    count += d->outbox.retryNow();
     d->table.wake();
+    return count;
 }
 
 Result<Package> Msh::sourceMessage(TransferId id) const

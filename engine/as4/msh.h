@@ -47,7 +47,9 @@ public:
     Result<qint64> resubmitFailed(const QString &profile);
     Result<void> cancel(TransferId id);
     Result<void> remove(TransferId id);
-    void retryNow();
+    Result<qint64> retryNow();
+    /// Sends the receipts of `profile` again that were given up. Fails with Io or Busy.
+    Result<void> resendFailedReceipts(const QString &profile);
     /// Fails with NotFound unless Settings::writesSourceMessage was on when the message was split.
     Result<Package> sourceMessage(TransferId id) const;
     /// Fails with Busy, saying what to do, while the profile has unfinished transfers, failed

@@ -466,11 +466,23 @@ void Outbound::markSent(Change &change, const Agreement &agreement, qint64 numbe
 void Outbound::applyReceipt(Change &change, const Agreement &agreement,
                             const Incoming &receipt) const
 {
-    const auto valid = checkReceipt(*receipt.header().signal, change.record.messageId,
-                                    change.record.references, agreement.policy);
+    // Domibus gives digests only in the receipts of the fragments, which prove as much.
+    const Signal &signal = *receipt.header().signal;
+    const bool isPlainForJoined = !change.record.groupId.isEmpty() && signal.receipt
+        && signal.receipt->references.empty() && agreement.profile.binding != Binding::Pull;
+    Policy required = agreement.policy;
+    if (isPlainForJoined && agreement.wantsFragmentReceipts())
+        required.receipts.nonRepudiation = false;
+
+    const auto valid = checkReceipt(signal, change.record.messageId, change.record.references,
+                                    required);
     if (!valid) {
-        change.noteError("RECEIPT_INVALID", faultText(valid.error())).envelope = receipt.envelope();
-        return fail(change, agreement, faultText(valid.error()));
+        QString reason = faultText(valid.error());
+        if (isPlainForJoined)
+            reason +=
+                u". If the partner has digests only for fragments, set Receipt level to Both"_s;
+        change.noteError("RECEIPT_INVALID", reason).envelope = receipt.envelope();
+        return fail(change, agreement, reason);
     }
 
     const Policy &policy = agreement.policy;

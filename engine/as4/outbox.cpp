@@ -5,6 +5,9 @@
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 
+#include <algorithm>
+#include <ranges>
+
 namespace millrace::as4 {
 
 namespace {
@@ -24,6 +27,11 @@ bool hasArrived(const Transfer &transfer)
         || transfer.state == TransferState::Acknowledged;
 }
 
+bool hasFailedReceipt(const Transfer &transfer)
+{
+    return hasArrived(transfer) && !transfer.error.isEmpty();
+}
+
 } // namespace
 
 void Outbox::plan(Jobs &jobs)
@@ -35,19 +43,44 @@ void Outbox::plan(Jobs &jobs)
     }
 }
 
-void Outbox::retryNow()
+qint64 Outbox::retryNow()
 {
     for (auto &[lane, attempts] : m_attempts)
         attempts.due = 0;
+    qint64 count = 0;
+    for (const auto &[lane, items] : m_table.outbox())
+        count += std::ssize(items);
+    return count;
+}
+
+Result<void> Outbox::queueFailedReceipts(const QString &profile)
+{
+    constexpr int newest = 1000; // Records are kept for years, but a partner waits only for hours.
+    ASSIGN_OR_RETURN(const std::vector<Transfer> transfers,
+                     m_table.store().transfers(
+                         {.direction = Direction::Inbound, .profile = profile, .limit = newest}));
+    for (const Transfer &transfer : transfers | std::views::reverse) {
+        if (!hasFailedReceipt(transfer) || isWaitingReceipt(transfer))
+            continue;
+        ASSIGN_OR_RETURN(Record record, m_table.get(transfer.id));
+        Change change{std::move(record)};
+        change.outbox.push_back({OutboxItem::Kind::Receipt, transfer.profile});
+        RETURN_IF_ERROR(m_table.commit(std::move(change)));
+    }
+    return {};
+}
+
+bool Outbox::isWaitingReceipt(const Transfer &transfer) const
+{
+    const auto items = m_table.outbox().find({OutboxItem::Kind::Receipt, transfer.profile});
+    return items != m_table.outbox().end()
+        && std::ranges::contains(items->second, transfer.id, &OutboxItem::transfer);
 }
 
 void Outbox::setDueOfReceipt(Transfer &transfer) const
 {
-    const TransferTable::OutboxLane lane{OutboxItem::Kind::Receipt, transfer.profile};
-    const auto items = m_table.outbox().find(lane);
-    const auto attempts = m_attempts.find(lane);
-    if (hasArrived(transfer) && items != m_table.outbox().end() && attempts != m_attempts.end()
-        && std::ranges::count(items->second, transfer.id, &OutboxItem::transfer) > 0)
+    const auto attempts = m_attempts.find({OutboxItem::Kind::Receipt, transfer.profile});
+    if (hasArrived(transfer) && attempts != m_attempts.end() && isWaitingReceipt(transfer))
         transfer.due = attempts->second.due;
 }
 
@@ -118,7 +151,7 @@ std::optional<qint64> Outbox::sendSignal(const OutboxItem &item, qint64 failures
     const bool isReceipt = item.kind == OutboxItem::Kind::Receipt;
     if (answer && answer->kind == Answer::Kind::Accepted) {
         // The receipts for replays add nothing to the record.
-        if (isReceipt && record->receiptEvent != 0) {
+        if (isReceipt && record->receiptEvent != 0 && !hasFailedReceipt(*record)) {
             m_puller.pullNow(item.target);
             return retryUnless(m_table.dropOutboxItem(lane));
         }

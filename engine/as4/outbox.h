@@ -16,7 +16,11 @@ public:
     {}
 
     void plan(Jobs &jobs);
-    void retryNow();
+    /// Makes all items due, and returns their number.
+    qint64 retryNow();
+    /// Queues the receipts again that were given up, for `profile`, or for all if it is empty.
+    /// Fails like TransferTable::commit().
+    Result<void> queueFailedReceipts(const QString &profile);
     /// If `transfer` has ended but its receipt waits for a retry, sets the time of that as `due`.
     void setDueOfReceipt(Transfer &transfer) const;
 
@@ -28,6 +32,7 @@ private:
         bool isBusy = false;
     };
 
+    bool isWaitingReceipt(const Transfer &transfer) const;
     void run(const OutboxItem &item, qint64 failures, const std::stop_token &stop);
     /// These return the milliseconds until the next attempt, or nothing if the item is gone.
     std::optional<qint64> sendNotification(const OutboxItem &item, qint64 failures,

@@ -107,6 +107,8 @@ QFuture<Result<void>> LocalAs4Service::save(const std::vector<as4::Policy> &poli
             if (old && profile.pullPassword
                 && *profile.pullPassword != old->pullPassword.value_or(QString()))
                 m_passwords.increment(profile.name);
+            // The profile is saved in any case, and Retry now can report a failure.
+            (void)m_as4.msh().resendFailedReceipts(profile.name);
         }
         return {};
     };
@@ -219,12 +221,10 @@ QFuture<Result<void>> LocalAs4Service::remove(as4::TransferId id)
                            [this, id] { return m_as4.msh().remove(id); });
 }
 
-QFuture<Result<void>> LocalAs4Service::retryNow()
+QFuture<Result<qint64>> LocalAs4Service::retryNow()
 {
-    return m_runner.runAudited({u"Retry AS4 transfers"_s}, [this] {
-        m_as4.msh().retryNow();
-        return Result<void>();
-    });
+    return m_runner.runAudited({u"Retry AS4 transfers"_s},
+                               [this] { return m_as4.msh().retryNow(); });
 }
 
 } // namespace millrace

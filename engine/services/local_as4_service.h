@@ -40,7 +40,7 @@ public:
     QFuture<Result<qint64>> resubmitFailed(const QString &profile) override;
     QFuture<Result<void>> cancel(as4::TransferId id) override;
     QFuture<Result<void>> remove(as4::TransferId id) override;
-    QFuture<Result<void>> retryNow() override;
+    QFuture<Result<qint64>> retryNow() override;
 
 private:
     as4::Configuration shownConfiguration() const;

@@ -209,6 +209,12 @@ ActionAnswer resubmitFailedAs4Transfers(As4Call &c)
     return QJsonValue(QJsonObject{{u"resubmitted"_s, count}});
 }
 
+ActionAnswer retryAs4Transfers(As4Call &c)
+{
+    ASSIGN_OR_RETURN(const qint64 count, c.resultOf(&As4Service::retryNow));
+    return QJsonValue(QJsonObject{{u"retried"_s, count}});
+}
+
 ActionAnswer sendAs4Test(As4Call &c)
 {
     ASSIGN_OR_RETURN(const as4::TransferId id, c.resultOf(&As4Service::sendTest, c.text()));
@@ -263,9 +269,8 @@ const ActionTable<As4Call> &as4Actions()
              [](As4Call &c) { return c.call(&S::cancel, c.number()); }, "Canceled transfer %1"},
             {"remove ID", "Delete a failed transfer with its payload", Nothing,
              [](As4Call &c) { return c.call(&S::remove, c.number()); }, "Deleted transfer %1"},
-            {"retry", "Make all retries and pull requests due now", RunningEngine,
-             [](As4Call &c) { return c.call(&S::retryNow); },
-             "All retries and pull requests are due now"},
+            {"retry", "Send all waiting messages, receipts and pull requests now", RunningEngine,
+             retryAs4Transfers},
         },
         {{u"time"_s, MemberFormat::Time}}};
     return table;

@@ -393,7 +393,7 @@ private Q_SLOTS:
         p.settle();
         QVERIFY(p.receiver.delivered.isEmpty());
         p.sender.spool().setQuota(0);
-        p.sender.msh->retryNow();
+        required(p.sender.msh->retryNow());
         p.settle();
         QCOMPARE(p.receiver.delivered, (QByteArrayList{large, "next"}));
     }
@@ -559,8 +559,8 @@ private Q_SLOTS:
         for (int step = 0; victim.crashes * stride == step; step += stride) {
             const TransferId first = p.submit(large);
             p.submit("small");
-            p.sender.msh->retryNow();
-            p.receiver.msh->retryNow();
+            required(p.sender.msh->retryNow());
+            required(p.receiver.msh->retryNow());
             victim.crashCountdown = step;
             p.sender.work();
             p.receiver.work();

@@ -328,7 +328,7 @@ private Q_SLOTS:
         p.settle(60);
         QCOMPARE(p.receiver.transferCount(), 2u);
 
-        p.receiver.msh->retryNow();
+        required(p.receiver.msh->retryNow());
         p.settle();
         QCOMPARE(p.receiver.transferCount(), 3u);
     }

@@ -559,17 +559,39 @@ private Q_SLOTS:
         QVERIFY(
             p.receiver.transfer().error.contains(isRetried ? u"Connection refused"_s : u"404"_s));
         QCOMPARE(p.receiver.transfer().due, isRetried ? p.now + 50'000 : 0);
-        if (!isRetried)
-            return;
+        if (isRetried) {
+            QCOMPARE(required(p.receiver.msh->transfers({})).front().due, p.now + 50'000);
+            QVERIFY(p.receiver.msh->checkIdle(u"orders"_s)
+                        .error()
+                        .message.contains(u"receipts to send"));
+        }
 
-        QCOMPARE(required(p.receiver.msh->transfers({})).front().due, p.now + 50'000);
-        QVERIFY(
-            p.receiver.msh->checkIdle(u"orders"_s).error().message.contains(u"receipts to send"));
         p.connect();
-        p.receiver.msh->retryNow();
+        QCOMPARE(required(p.sender.msh->retryNow()), 0);
+        QCOMPARE(required(p.receiver.msh->retryNow()), 1);
         p.settle();
+        QCOMPARE(p.sender.transfer().state, State::Acknowledged);
+        QCOMPARE(required(p.receiver.msh->retryNow()), 0);
         QCOMPARE(p.receiver.transfer().error, QString());
         QCOMPARE(p.receiver.transfer().due, 0);
+    }
+
+    // Domibus acknowledges a joined message without digests.
+    void acceptsAJoinedMessagesPlainReceiptOnlyWithThoseOfTheFragments()
+    {
+        for (const ReceiptLevel level : {ReceiptLevel::Both, ReceiptLevel::Source}) {
+            Partners p;
+            p.agree([level](Policy &policy) { policy.receipts.level = level; });
+            p.receiver.channelError = Error{ErrorCode::Stopped, u"stopped"_s};
+            p.submit(large.first(3000).repeated(2));
+            p.settle();
+            p.receiver.configuration.policies.front().receipts.nonRepudiation = false;
+            p.receiver.channelError.reset();
+            p.settle(10);
+            const bool isProven = level == ReceiptLevel::Both;
+            QCOMPARE(p.sender.transfer().state, isProven ? State::Acknowledged : State::Failed);
+            QCOMPARE(p.sender.transfer().error.contains(u"Receipt level"), !isProven);
+        }
     }
 
     void expiresAnIncompleteGroup_data()
@@ -648,7 +670,7 @@ private Q_SLOTS:
         QVERIFY(p.sender.msh->cancel(1));
         p.settle();
         p.connect();
-        p.sender.msh->retryNow();
+        required(p.sender.msh->retryNow());
         p.settle();
         QCOMPARE(p.receiver.delivered, QByteArrayList{"next"});
         QCOMPARE(p.sender.files().size(), 1);

@@ -51,7 +51,19 @@ TransfersTab::TransfersTab(const As4Context &context, QWidget *parent)
     m_state = addFilter(tr("State"), tr("All states"), As4Text::transferStates());
     m_profile = addFilter(tr("Profile"), tr("All profiles"), {});
     m_retry = addCommand(u"retryNow"_s, tr("Retry now"), u"refresh"_s, [this] {
-        await(m_context.service.retryNow(), tr("The transfers were not retried."));
+        const auto retried = m_context.service.retryNow();
+        await(retried, tr("The transfers were not retried."));
+        whenReady(this, retried, [this](const Result<qint64> &count) {
+            if (count && *count > 0) {
+                m_context.bar.show(
+                    MessageBar::Kind::Good,
+                    tr("Messages, receipts and pull requests retried: %1").arg(*count));
+            } else if (count) {
+                m_context.bar.show(
+                    MessageBar::Kind::Info, tr("There is nothing to retry."),
+                    tr("If a transfer waits for its receipt, the partner has to send it."));
+            }
+        });
     });
     m_retry->setToolTip(
         tr("Retry now: sends all waiting messages, receipts and pull requests at once"));

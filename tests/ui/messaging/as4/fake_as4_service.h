@@ -83,7 +83,7 @@ public:
     }
     Answer<void> cancel(as4::TransferId id) override { return note(u"cancel %1"_s.arg(id)); }
     Answer<void> remove(as4::TransferId id) override { return note(u"remove %1"_s.arg(id)); }
-    Answer<void> retryNow() override { return note(u"retryNow"_s); }
+    Answer<qint64> retryNow() override { return note(u"retryNow"_s, qint64(0)); }
 };
 
 } // namespace millrace::ui::test
