@@ -18,6 +18,8 @@ namespace millrace {
 
 namespace {
 
+constexpr char outdatedServerKey[] = "pluginProperties/millrace.OutdatedTls/allowsServer";
+
 // A plugin counts as enabled unless it clearly says otherwise.
 const PropertyTree *enabledTlsElement(const TlsPlugin &plugin, const PropertyTree &properties)
 {
@@ -199,6 +201,30 @@ void addTlsConditions(ConnectorType &type, const QByteArray &prefix,
         type.showWhile({prefix + key}, checksPeers);
 }
 
+void addOutdatedServerSetting(ConnectorType &type, const SettingCondition &isServer)
+{
+    // These libraries set up TLS themselves.
+    for (const char *kind : {"jdbc", "jms", "kafka"}) {
+        if (type.propertiesClass.toLower().contains(kind))
+            return;
+    }
+
+    const QByteArray key = outdatedServerKey;
+    type.optionalElements.push_back({key.left(key.lastIndexOf('/')), key, {}});
+    type.properties.push_back(
+        {.key = key,
+         .kind = PropertyKind::Flag,
+         .defaultValue = "false",
+         .label = SpecText::tr("Allow an outdated server"),
+         .help = SpecText::tr("Connects to a server without secure renegotiation. An attacker on "
+                              "the network could then put data in front of what is sent."),
+         .rank = PropertyRank::Rare});
+    type.properties.back().group = PropertyGroup::Tls;
+    type.showWhile({key}, [isServer](const PropertyTree &properties) {
+        return isTlsEnabled(properties) && !isServer(properties);
+    });
+}
+
 } // namespace
 
 void addTlsSettings(ConnectorType &type, const std::set<TlsRole> &roles)
@@ -232,6 +258,9 @@ void addTlsSettings(ConnectorType &type, const std::set<TlsRole> &roles)
         type.optionalElements.push_back({plugin.path, prefix + plugin.specs.front().key, {"true"}});
         type.otherSettings.opaque({plugin.path}); // Checked below, and only if it is enabled.
     }
+
+    if (roles.contains(TlsRole::Client))
+        addOutdatedServerSetting(type, isServer);
 
     type.missingCertificates = [isServer](const ConnectorContext &context) {
         return certificateWarnings(
@@ -305,6 +334,7 @@ Result<SharedTls> loadTls(const PropertyTree &properties, const ConnectorLimits 
         return errorAt(request->identity.key, identity.error());
 
     request->config.identity = *identity;
+    request->config.allowsOutdatedServer = properties.flag(outdatedServerKey, false);
     for (const CertificateSource &source : request->trusted) {
         const Result<CertificateBundle> bundle = loadCertificateSource(source, limits);
         if (!bundle)

@@ -301,6 +301,8 @@ Error CurlTransfer::error() const
         curl_easy_getinfo(m_session.m_easy, CURLINFO_OS_ERRNO, &cause);
     if (cause != 0)
         return {ErrorCode::Io, text + u": "_s + qt_error_string(int(cause))};
+    if (m_code == CURLE_SSL_CONNECT_ERROR && text.contains(u"legacy renegotiation"))
+        return {ErrorCode::Io, u"%1 (%2)"_s.arg(QLatin1String(outdatedTlsServerAdvice), text)};
     if (m_code == CURLE_URL_MALFORMAT || m_code == CURLE_UNSUPPORTED_PROTOCOL)
         return {ErrorCode::Invalid, text};
     return {m_code == CURLE_OPERATION_TIMEDOUT ? ErrorCode::Timeout : ErrorCode::Io, text};

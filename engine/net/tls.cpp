@@ -125,6 +125,8 @@ QString describeTlsFailure(int reason)
     case SSL_R_HTTP_REQUEST:
     case SSL_R_PACKET_LENGTH_TOO_LONG:
     case SSL_R_WRONG_VERSION_NUMBER: return u"the peer does not use TLS"_s;
+    case SSL_R_UNSAFE_LEGACY_RENEGOTIATION_DISABLED:
+        return QString::fromLatin1(outdatedTlsServerAdvice);
     default: return u"TLS protocol error"_s;
     }
 }
@@ -242,6 +244,8 @@ Result<void> TlsContext::applyTo(ssl_ctx_st *context, const QString &peerHost) c
     if (d->config.checksRevocation() || d->config.subjectMatch != SubjectMatch::Any)
         SSL_CTX_set_cert_verify_callback(context, &Data::verify, d.get());
 
+    if (d->role == TlsRole::Client && d->config.allowsOutdatedServer)
+        SSL_CTX_set_options(context, SSL_OP_LEGACY_SERVER_CONNECT);
     if (d->role == TlsRole::Server) {
         // Sessions are never resumed, so every connection is verified.
         SSL_CTX_set_options(context, SSL_OP_NO_TICKET | SSL_OP_NO_RENEGOTIATION);

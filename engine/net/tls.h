@@ -15,6 +15,11 @@ struct ssl_st;
 
 namespace millrace {
 
+/// Explains OpenSSL's "unsafe legacy renegotiation disabled".
+inline constexpr char outdatedTlsServerAdvice[] =
+    "the server lacks secure renegotiation; update it, or turn on Allow an outdated server in the "
+    "connector's TLS settings";
+
 /// The side of a TLS handshake.
 enum class TlsRole { Client, Server };
 
@@ -44,6 +49,7 @@ struct TlsConfig
     bool verifiesPeer = true; ///< If false, any issuer and any validity period are accepted.
     bool verifiesHostName = true; ///< For clients.
     bool allowsExpired = false;
+    bool allowsOutdatedServer = false; ///< One without secure renegotiation (RFC 5746).
     ClientAuthentication clientAuthentication = ClientAuthentication::None; ///< For servers.
     TlsVersion minimumVersion = TlsVersion::V1_2;
     TlsVersion maximumVersion = TlsVersion::V1_3;

@@ -6,6 +6,7 @@ import contextlib
 import json
 import pathlib
 import socket
+import socketserver
 import ssl
 import subprocess
 import sys
@@ -17,6 +18,7 @@ sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 from certificates import Authority, openssl, tls_plugin
 from driver import adt, reserve_port
 from harness import QUEUED, TESTS, check, expect, main, until
+from scripted_peers import Peer
 
 # Made by keytool, with the self-signed keys "first" and "second".
 JKS, JKS_PASSWORDS = TESTS / "interop/data/two_keys.jks", "store-pass\nkey-pass\n"
@@ -511,6 +513,39 @@ def the_last_message_of_a_cut_batch_is_stored(box):
         client.shutdown(socket.SHUT_WR)
         box.wait_for("in", received=3, sent=2, error=1)
     assert "may be incomplete" in str(box.engine.messages("in")[2])
+
+
+@check
+def a_server_without_secure_renegotiation_needs_its_setting(box):
+    class Outdated(socketserver.BaseRequestHandler):
+        """Sends a ServerHello of TLS 1.2 without extensions, and notes whether an alert follows."""
+
+        def handle(self):
+            self.request.recv(65536)
+            hello = b"\x03\x03" + bytes(32) + b"\x00" + b"\xc0\x2f" + b"\x00"
+            message = b"\x02" + len(hello).to_bytes(3) + hello
+            self.request.sendall(b"\x16\x03\x03" + len(message).to_bytes(2) + message)
+            self.request.shutdown(socket.SHUT_WR)
+            handshake_failure = b"\x02\x28"
+            self.server.received.append(self.request.recv(7).endswith(handshake_failure))
+
+    prepare(box)
+    peer = Peer(box, Outdated)
+    tls = tls_plugin(trusted=["ca"])
+    allowed = "<millrace.OutdatedTls><allowsServer>true</allowsServer></millrace.OutdatedTls>"
+    senders = {
+        "web": ("HTTP Sender", "HttpDispatcher", {"host": f"https://localhost:{peer.port}/"}),
+        "tcp": ("TCP Sender", "TcpDispatcher", {"remotePort": peer.port}),
+    }
+    for name, (kind, properties, settings) in senders.items():
+        for xml, is_refused in (tls, True), (tls + allowed, False):
+            channel = f"{name}-{is_refused}"
+            box.serve(box.channel(channel, destination=(kind, properties, settings | plugins(xml))))
+            peer.received.clear()
+            box.send(channel, b"x")
+            expect(until(lambda: peer.received, "the handshake")[0], is_refused)
+            found = box.json("messages", "--channel", channel, "--query", 'error:"an outdated"')
+            expect(len(found), int(is_refused))
 
 
 if __name__ == "__main__":
