@@ -362,6 +362,12 @@ bool PostgresConnection::isLost() const
     return m_isLost || PQstatus(m_handle) == CONNECTION_BAD;
 }
 
+QByteArray PostgresConnection::otherEncoding() const
+{
+    const QByteArrayView name(PQparameterStatus(m_handle, "server_encoding"));
+    return name == "UTF8" ? QByteArray() : name.toByteArray();
+}
+
 Error PostgresConnection::failure(const PGresult *result)
 {
     const char *state = result ? PQresultErrorField(result, PG_DIAG_SQLSTATE) : nullptr;

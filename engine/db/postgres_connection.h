@@ -33,6 +33,7 @@ public:
     static QString withVerifiedTls(const QString &address);
 
     bool isLost() const override;
+    QByteArray otherEncoding() const override;
     Result<std::unique_ptr<SqlStatement>> prepare(const QByteArray &sql) override;
     Result<void> scanRaw(const QByteArray &sql, int rowsPerFetch,
                          const std::function<void(const RawRow &)> &visit) override;

@@ -94,6 +94,8 @@ public:
     bool isSqlite() const { return &m_dialect == &SqlDialect::sqlite(); }
     /// Returns true if the connection is broken and must be replaced.
     virtual bool isLost() const = 0;
+    /// Returns the name of the database's encoding, or an empty array if that is UTF-8.
+    virtual QByteArray otherEncoding() const { return {}; }
 
     /// Hands the connection over to another thread, which must call joinThread() before anything
     /// else. No query may be active.

@@ -100,6 +100,21 @@ Result<void> encryptMetaData(WriteBatch::Operation &operation, const ChannelId &
     return {};
 }
 
+// A database that is not in UTF-8 could refuse the text, but takes any bytes.
+Result<void> encryptMetaDataBeyondAscii(WriteBatch &batch, const ContentCodec &codec)
+{
+    const auto isAscii = [](const Value &value) {
+        return std::ranges::all_of(value.toText(),
+                                   [](QChar each) { return each.unicode() < 0x80; });
+    };
+    for (WriteBatch::Operation &operation : batch.operations()) {
+        const auto *plain = std::get_if<WriteBatch::StoreMetaData>(&operation);
+        if (plain && !std::ranges::all_of(plain->columns, isAscii))
+            RETURN_IF_ERROR(encryptMetaData(operation, batch.channelId(), codec));
+    }
+    return {};
+}
+
 // Returns whether `operation` must not overtake the insertion of `row`.
 bool dependsOn(const WriteBatch::Operation &operation, const WriteBatch::StoreContent &row)
 {
@@ -169,6 +184,8 @@ BatchApplier::BatchApplier(SqlConnection &connection, std::shared_ptr<const Chan
 Result<void> BatchApplier::apply(WriteBatch &batch)
 {
     RETURN_IF_ERROR(encodeContents(batch, m_tables->codec));
+    if (!m_connection.otherEncoding().isEmpty())
+        RETURN_IF_ERROR(encryptMetaDataBeyondAscii(batch, m_tables->codec));
     m_encryption = batch.settings().encryption;
     // Starting a statement costs PostgreSQL more than inserting a small row, so content is
     // collected.

@@ -98,6 +98,8 @@ Result<InspectedDatabase> inspectDatabase(const SqlStoreOptions &options)
     if (options.access == DatabaseAccess::ReadWrite)
         RETURN_IF_ERROR(connection.lock(SqlConnection::EngineLock::Exclusive));
     ASSIGN_OR_RETURN(const SecretKey key, prepareSchemaAndKey(connection, options));
+    if (const Result<void> encoding = Schema::checkEncoding(connection); !encoding)
+        Log::warning("store", u"Please convert the workspace: "_s + encoding.error().message);
     // Finishes or undoes an interrupted key rotation.
     RETURN_IF_ERROR(adoptStagedFiles(workspaceFolderOf(options), key));
     if (options.access == DatabaseAccess::ReadWrite)

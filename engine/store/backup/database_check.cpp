@@ -52,6 +52,8 @@ private:
 
     Result<void> checkStructure()
     {
+        if (const Result<void> encoding = Schema::checkEncoding(m_connection); !encoding)
+            m_report.addProblem(u"Database: "_s + encoding.error().message);
         if (!m_connection.isSqlite())
             return {};
         for (const QString &text : describeDamagedLogs(m_connection.name()))

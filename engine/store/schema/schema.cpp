@@ -488,8 +488,21 @@ Result<int> storedVersion(SqlConnection &connection)
     return int(*version);
 }
 
+Result<void> checkEncoding(const SqlConnection &connection)
+{
+    const QByteArray encoding = connection.otherEncoding();
+    if (encoding.isEmpty())
+        return {};
+    return Error{ErrorCode::Invalid,
+                 u"the database has the encoding %1, which lacks some characters. Use one from "
+                 "\"CREATE DATABASE name ENCODING 'UTF8' LOCALE 'C.UTF-8' TEMPLATE template0\". To "
+                 "move a workspace "
+                 "there, run millrace backup and millrace restore"_s.arg(QLatin1String(encoding))};
+}
+
 Result<void> createWorkspaceTables(SqlConnection &connection, const QString &keyId)
 {
+    RETURN_IF_ERROR(checkEncoding(connection));
     const SqlDialect &dialect = connection.dialect();
     RETURN_IF_ERROR(connection.execute(
         withTypes(workspaceTables, dialect) + withTypes(eventTable, dialect)

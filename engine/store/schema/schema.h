@@ -41,6 +41,8 @@ inline constexpr qint64 brokerSegmentsPerMessage = 256;
 /// Returns the schema version, or 0 for an empty database. Fails with Corrupt if this is not a
 /// Millrace database, and with Newer if its schema is too new. Writes nothing.
 Result<int> storedVersion(SqlConnection &connection);
+/// Fails with Invalid, saying what to do, unless the database is in UTF-8.
+Result<void> checkEncoding(const SqlConnection &connection);
 /// Creates the workspace tables in an empty database. `keyId` identifies the workspace key.
 Result<void> createWorkspaceTables(SqlConnection &connection, const QString &keyId);
 /// Changes the tables of the version before `version` into those of `version`. It is a step of
