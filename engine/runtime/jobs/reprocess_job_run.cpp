@@ -144,6 +144,8 @@ Result<void> ReprocessJobs::Run::begin(std::optional<ReprocessWay> way)
     ASSIGN_OR_RETURN(m_job, m_owner.m_jobs.job(m_job.id)); // It may have run meanwhile.
     if (m_job.state == ReprocessJob::State::Finished)
         return Error{ErrorCode::Invalid, u"Job %1 has finished"_s.arg(m_job.id)};
+    if (m_job.state == ReprocessJob::State::Canceled && m_job.position >= m_job.total)
+        return Error{ErrorCode::Invalid, u"Job %1 has nothing left to send"_s.arg(m_job.id)};
     RETURN_IF_ERROR(setWay(m_job, way));
 
     ASSIGN_OR_RETURN(const ItemResults results, m_owner.m_jobs.results(m_job));

@@ -11,7 +11,7 @@ import zlib
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "support"))
 from driver import adt, reserve_port
-from harness import DESTINATION, QUEUED, check, expect, main, until
+from harness import DESTINATION, QUEUED, check, expect, main, plugins, until
 from scripted_peers import (
     ENVELOPE,
     Http,
@@ -187,6 +187,18 @@ def an_ignored_nack_is_unconfirmed(box):
     tcp.answer = nack.replace(b"AE", b"AA")
     box.send("tcp", adt(b"1"))
     expect(box.engine.messages("tcp")[1]["outcome"], "delivered")
+
+
+@check
+def only_a_nack_for_this_message_fails_it(box):
+    settings = {"validateResponse": False} | plugins(Nack={"fails": True})
+    peer = Peer(box, Http)
+    box.serve(box.channel("out", destination=http_sender(peer, **settings)))
+    for named in b"1", b"10", b"":
+        for form in b"MSH|^~\\&|\rMSA|AE|%s\r", b"<r>MSH|^~\\&amp;|&#13;MSA|AE|%s</r>":
+            peer.answer = reply(200, form % named)
+            box.send("out", adt(b"10"))
+    expect([status for status, _ in outcomes(box, "out")], ["SENT"] * 2 + ["ERROR"] * 4)
 
 
 @check
