@@ -7,6 +7,22 @@
 #include <QDate>
 #include <QRegularExpression>
 
+#include <nlohmann/json.hpp>
+
+namespace valijson::adapters {
+class NlohmannJsonArray;
+class NlohmannJsonObject;
+} // namespace valijson::adapters
+
+// Otherwise nlohmann/json takes these for containers, and asks for their iterators before valijson
+// has defined them.
+template<>
+struct nlohmann::adl_serializer<valijson::adapters::NlohmannJsonArray>
+{};
+template<>
+struct nlohmann::adl_serializer<valijson::adapters::NlohmannJsonObject>
+{};
+
 #define VALIJSON_USE_EXCEPTIONS 1 // Otherwise a bad schema aborts the process.
 #include <valijson/adapters/nlohmann_json_adapter.hpp>
 #include <valijson/schema_parser.hpp>

@@ -143,7 +143,9 @@ int weekYear(const CalendarFields &fields)
 
 int numberFor(const CalendarFields &fields, char letter, int count)
 {
-    const int value = letter == 'Y' ? weekYear(fields) : fields.values[fieldOf(letter)];
+    const DateField field = fieldOf(letter);
+    MILLRACE_CHECK(field != CalendarFields::Count);
+    const int value = letter == 'Y' ? weekYear(fields) : fields.values[field];
     switch (letter) {
     case 'y':
     case 'Y': return count == 2 ? value % 100 : value;

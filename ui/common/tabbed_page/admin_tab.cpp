@@ -34,6 +34,11 @@ void AdminTab::setCurrent(bool isCurrent)
     showParts();
 }
 
+FormDialog *AdminTab::form() const
+{
+    return m_form;
+}
+
 bool AdminTab::hasTools() const
 {
     const auto all = m_tools->findChildren<QWidget *>(Qt::FindDirectChildrenOnly);

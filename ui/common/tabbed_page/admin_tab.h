@@ -35,7 +35,7 @@ public:
     /// Offers the commands only while the tab is current.
     void setCurrent(bool isCurrent);
     /// Returns the form that has taken the place of the tab's content, or null.
-    FormDialog *form() const { return m_form; }
+    FormDialog *form() const;
     /// Returns whether any of the tools() is shown.
     bool hasTools() const;
 
