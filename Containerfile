@@ -9,8 +9,8 @@ FROM $BASE_IMAGE
 COPY --from=docker.io/mambaorg/micromamba:2 /bin/micromamba /usr/local/bin/
 COPY packaging/toolchain.sh /opt/setup/packaging/
 RUN apt-get update && apt-get install --yes --no-install-recommends ca-certificates \
-    && /opt/setup/packaging/toolchain.sh /opt/tools && micromamba clean --all --yes
-ENV PATH=/opt/tools/bin:$PATH
+    && /opt/setup/packaging/toolchain.sh /opt/toolchain && micromamba clean --all --yes
+ENV PATH=/opt/toolchain/bin:$PATH
 
 COPY packaging/packages.sh packaging/quickjs.sh /opt/setup/packaging/
 WORKDIR /opt/setup

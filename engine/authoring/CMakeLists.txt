@@ -101,13 +101,14 @@ millrace_add_module(millrace_authoring
 
 find_path(DTL_INCLUDE_DIR dtl/dtl.hpp REQUIRED)
 target_include_directories(millrace_authoring SYSTEM PRIVATE "${DTL_INCLUDE_DIR}")
-# dtl 1.20 has an error in a method that we do not call. Clang rejects it, unless it parses only
-# the templates that are used.
+# dtl 1.20 has an error in a method that we do not call, which compilers must be told to overlook.
 if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
-    set_source_files_properties(content/common_subsequence.cpp line_diff.cpp PROPERTIES
-        COMPILE_OPTIONS "-fdelayed-template-parsing;-Wno-delayed-template-parsing-in-cxx20"
-        SKIP_PRECOMPILE_HEADERS ON SKIP_UNITY_BUILD_INCLUSION ON)
+    set(overlook -fdelayed-template-parsing -Wno-delayed-template-parsing-in-cxx20)
+else()
+    set(overlook -Wno-template-body)
 endif()
+set_source_files_properties(content/common_subsequence.cpp line_diff.cpp PROPERTIES
+    COMPILE_OPTIONS "${overlook}" SKIP_PRECOMPILE_HEADERS ON SKIP_UNITY_BUILD_INCLUSION ON)
 
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS mapping/functions.js)
 file(READ mapping/functions.js mapping_functions)

@@ -7,5 +7,5 @@ runs:
     - uses: mamba-org/setup-micromamba@v2
       with:
         init-shell: none
-    - run: packaging/toolchain.sh /opt/tools && echo /opt/tools/bin >>"$GITHUB_PATH"
+    - run: packaging/toolchain.sh /opt/toolchain && echo /opt/toolchain/bin >>"$GITHUB_PATH"
       shell: bash

@@ -185,7 +185,8 @@ Path overwrittenSource(const Table &table, const RowPath &path)
 
     const Format::Kind kind = table.inbound.kind;
     const Path &read = second->sources.front().field;
-    const std::vector<Row> &rows = rowsIn(table, {path.begin(), path.end() - 1});
+    const RowPath parent(path.begin(), path.end() - 1);
+    const std::vector<Row> &rows = rowsIn(table, parent);
     const auto isOtherHalf = [&](const Row &row) {
         const Assignment *first = copyIn(row);
         return first && (!first->condition || first->condition == second->condition)

@@ -117,13 +117,14 @@ Result<ActionOutcome> testKafkaConnection(const ActionRequest &request)
         if (topic.isEmpty() || topic.contains(u'$')) // That depends on the message.
             continue;
         RETURN_IF_ERROR(kafka::checkTopicName(u"The topic"_s, topic));
-        RETURN_IF_ERROR(askKafka(client, request.stop, [&](auto timeout) -> Result<void> {
+        const auto describeTopic = [&](auto timeout) -> Result<void> {
             ASSIGN_OR_RETURN(const auto partitions, client.partitionsOf(topic, timeout));
             // The first server may well answer, while the leaders that it names cannot be reached.
             RETURN_IF_ERROR(client.offsetsAt(kafka::Client::Edge::End, partitions, timeout));
             results << u"Partitions of %1: %2."_s.arg(topic).arg(partitions.size());
             return {};
-        }));
+        };
+        RETURN_IF_ERROR(askKafka(client, request.stop, describeTopic));
     }
     return ActionOutcome{results.join(u' ')};
 }
