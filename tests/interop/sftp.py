@@ -178,6 +178,16 @@ def writes_where_it_may_not_look(box, server):
     expect(server.files(), expected)
 
 
+def a_rename_replaces_no_file_that_it_cannot_see(box, server):
+    server.put("out/a", [b"old"])
+    (box.folder / "hidden").write_text("3")
+    server.start()  # It offers posix-rename@openssh.com, which libssh prefers from 0.11 on.
+    box.serve(server.writer(**whole.NEW_WRITER | {"queueEnabled": False}))
+    box.send_all("writer", ["a=new", "b=1"])
+    box.wait_for("writer", sent=1, error=1)
+    expect(server.files(), {"out/a": b"old", "out/b": b"b=1"})
+
+
 def logs_in_with_putty_keys(box, server):
     (box.folder / "phrase").write_text(files.PASSWORD)
     cases = {}
@@ -273,6 +283,7 @@ files.check_server(
         a_refused_part_leaves_no_gap,
         a_failed_upload_leaves_no_file,
         writes_where_it_may_not_look,
+        a_rename_replaces_no_file_that_it_cannot_see,
         logs_in_with_putty_keys,
         old_algorithms_and_other_options,
     ],

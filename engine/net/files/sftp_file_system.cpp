@@ -116,7 +116,8 @@ public:
     Result<void> rename(const QByteArray &from, const QByteArray &to)
     {
         beginRequest();
-        return outcome(sftp_rename(m_sftp, from.constData(), to.constData()));
+        ASSIGN_OR_RETURN(m_sftp->errnum, SftpPipeline::rename(m_sftp, from, to));
+        return outcome(m_sftp->errnum);
     }
 
     Result<void> createFolder(const QByteArray &path)

@@ -84,6 +84,17 @@ Result<sftp_file> SftpPipeline::createForAppending(sftp_session session, const Q
     return file;
 }
 
+Result<int> SftpPipeline::rename(sftp_session session, const QByteArray &from, const QByteArray &to)
+{
+    const QByteArray body = char(SSH_FXP_RENAME) + sshNumber(quint32(0)) + sshString(from)
+        + sshString(to);
+    RETURN_IF_ERROR(sendSftpPacket(session->channel, body));
+    ASSIGN_OR_RETURN(const QByteArray packet, receiveSftpPacket(session->channel));
+    if (packet[0] != SSH_FXP_STATUS)
+        return malformedSftpReply();
+    return int(qFromBigEndian<quint32>(packet.constData() + 5));
+}
+
 Result<SftpPipeline::Outcome> SftpPipeline::read(qint64 offset, QByteArray &buffer)
 {
     // The first end of file or refusal decides. What lies behind it is dropped, because a file that

@@ -38,6 +38,10 @@ public:
     /// sftp_open() would then examine the file, and fail in a folder that only takes uploads.
     static Result<sftp_file_struct *> createForAppending(sftp_session_struct *session,
                                                          const QByteArray &path);
+    /// Renames a file unless `to` exists, and returns the SFTP status. From libssh 0.11 on,
+    /// sftp_rename() uses an extension of OpenSSH that replaces `to`.
+    static Result<int> rename(sftp_session_struct *session, const QByteArray &from,
+                              const QByteArray &to);
 
     /// Fills `buffer` from `offset` on, or as much of it as the file has.
     Result<Outcome> read(qint64 offset, QByteArray &buffer);
