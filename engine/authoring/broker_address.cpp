@@ -29,6 +29,17 @@ QString documentTypeMeantBy(const broker::DestinationName &named, const QStringL
                                                                                      : QString();
 }
 
+QString brokerNameMeantBy(const QString &name, QStringList others)
+{
+    const auto withoutDigits = [](QString text) {
+        text.removeIf([](QChar each) { return each.isDigit(); });
+        return text;
+    };
+    others.removeIf(
+        [&](const QString &other) { return withoutDigits(other) == withoutDigits(name); });
+    return nearMiss(name, others);
+}
+
 broker::DestinationName queueOfRecipient(const QString &recipient)
 {
     return {broker::DestinationKind::Queue, u"client."_s + recipient};

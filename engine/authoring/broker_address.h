@@ -17,6 +17,9 @@ broker::DestinationName topicOfDocuments(const QString &documentType);
 /// Returns the one of `documentTypes` whose topic `named` is, or else was probably meant to be.
 /// Returns an empty string if there is none.
 QString documentTypeMeantBy(const broker::DestinationName &named, const QStringList &documentTypes);
+/// Returns the one of `others` that `name` is probably a misspelling of, or an empty string. Names
+/// that differ only in their numbers, such as `lab1` and `lab2`, are taken to be meant.
+QString brokerNameMeantBy(const QString &name, QStringList others);
 /// Returns the queue of the documents that are addressed to `recipient`.
 broker::DestinationName queueOfRecipient(const QString &recipient);
 

@@ -27,6 +27,7 @@ millrace_add_module(millrace_runtime
         global_scripts.cpp
         message_router.cpp
         messaging/embedded_broker.cpp
+        messaging/queue_names.cpp
         messaging/workspace_as4.cpp
         messaging/workspace_publisher.cpp
         missing_secrets.cpp

@@ -15,6 +15,7 @@
 #include "engine/model/errors/warning_levels.h"
 #include "engine/runtime/deployment_registry.h"
 #include "engine/runtime/global_scripts.h"
+#include "engine/runtime/messaging/queue_names.h"
 #include "engine/runtime/missing_secrets.h"
 #include "engine/runtime/portability_check.h"
 #include "engine/workspace/channel_repository.h"
@@ -180,6 +181,7 @@ std::vector<ChannelProblem> ChannelCompiler::check(const ChannelConfig &config) 
     std::ranges::move(authoring::mapping::checkTables(config.document),
                       std::back_inserter(problems));
     std::ranges::move(scriptPathWarnings(config, services), std::back_inserter(problems));
+    std::ranges::move(checkQueueNames(config, context), std::back_inserter(problems));
     if (m_workspace.settings().portabilityWarnings && !isMadeForMillrace(config, services)) {
         std::ranges::move(checkChannelPortability(config, services), std::back_inserter(problems));
         std::ranges::move(checkSimilarNames(config, context), std::back_inserter(problems));

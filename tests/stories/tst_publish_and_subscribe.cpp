@@ -161,6 +161,34 @@ private Q_SLOTS:
                                  pollTimeoutMs);
     }
 
+    void aMisspelledQueueIsNotConfirmed()
+    {
+        QVERIFY(await(services().broker.saveDestination(
+            {broker::DestinationKind::Queue, u"invoices"_s}, {}, Unconditional())));
+        m_user->window()->navigateTo({PageId::Start});
+        QVERIFY(m_user->click("template6") && m_user->write("templateName", u"Ward\n"_s));
+        const char *nameField = "field.properties/destinationName";
+        QVERIFY(m_user->write(nameField, u"invoces"_s));
+        VERIFY_CONTAINS(m_user->label("brokerNameText"), u"Did you mean invoices?");
+
+        // The listener creates the queue that it names.
+        m_user->press(Qt::Key_S, Qt::ControlModifier);
+        QVERIFY(waitForIdle());
+        const ChannelId id = services().channels.channelIdByName(u"Ward"_s);
+        QVERIFY(await(services().deployment.apply(ChannelAction::Deploy, id)));
+        QTRY_VERIFY_WITH_TIMEOUT(!await(services().broker.status())->consumers.empty(),
+                                 pollTimeoutMs);
+        m_user->window()->navigateTo({PageId::Dashboard});
+        m_user->window()->navigateTo({PageId::Channel, id, ConnectorPlace{sourceMetaDataId}});
+        QTRY_COMPARE_WITH_TIMEOUT(
+            m_user->label("brokerNameText"),
+            u"Nothing has been sent to invoces since the broker started. Did you mean invoices?"_s,
+            pollTimeoutMs);
+        QVERIFY(m_user->clickLink(u"Use the queue invoices"_s));
+        QCOMPARE(m_user->see<QComboBox>(nameField)->currentText(), u"invoices"_s);
+        VERIFY_CONTAINS(m_user->label("brokerNameText"), u"has the queue invoices.");
+    }
+
     void anOfflineBrokerIsNamedAsTheCause()
     {
         QVERIFY(m_user->follow(u"New subscriber…"_s) && m_user->submit());

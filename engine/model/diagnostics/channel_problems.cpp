@@ -475,6 +475,12 @@ std::vector<DiagnosticType> settingWarningRows()
          .texts = {{"",
                     "Wait for delivery cannot keep the records of a key in order through a "
                     "failure. For that, %1."}}},
+        {.code = "misspelled-queue",
+         .meaning = "No channel is at the other end of a queue on the embedded broker, but one "
+                    "waits at a queue with a similar name.",
+         .remedy = "Correct one of the names, unless other programs use these queues.",
+         .texts = {{"listener", "no channel sends to the queue \"%1\". Did you mean \"%2\"?"},
+                   {"sender", "no channel reads the queue \"%1\". Did you mean \"%2\"?"}}},
         {.code = "negative-pruning-period",
          .meaning = "A negative period turns pruning off here, but makes OIE prune all "
                     "messages.",

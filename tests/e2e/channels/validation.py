@@ -581,6 +581,28 @@ def a_jms_sender_needs_a_destination_name(w):
 
 
 @check
+def a_misspelled_queue_is_pointed_out(w):
+    def sender(queue):
+        jms = "JMS Sender", "JmsDispatcher", {"destinationName": queue}
+        return w.channel("to-" + queue, destination=jms)
+
+    def listener(queue):
+        jms = "JMS Listener", "JmsReceiver", {"destinationName": queue}
+        return w.channel("from-" + queue, source=jms)
+
+    files = [*map(sender, ["orders", "lab1", "bills"]), listener("oders"), listener("lab2")]
+    files += [listener("bills"), listener("pills")]  # The similar queue has both ends.
+    found = [p for p in problems(w, folder_of(w, *files)) if p["code"] == "misspelled-queue"]
+    expect(
+        {p["channel"]: p["text"].partition("o channel ")[2] for p in found},
+        {
+            "from-oders": 'sends to the queue "oders". Did you mean "orders"?',
+            "to-orders": 'reads the queue "orders". Did you mean "oders"?',
+        },
+    )
+
+
+@check
 def a_mistyped_jdbc_url_is_an_error_in_a_folder_too(w):
     urls = {  # Whether no driver can accept it.
         "jdbc:postgress://db/lab": True,

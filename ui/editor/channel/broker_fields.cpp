@@ -3,6 +3,7 @@
 
 #include "engine/authoring/broker_address.h"
 #include "engine/base/literals.h"
+#include "engine/model/settings/broker_settings.h"
 #include "engine/model/settings/property_values.h"
 #include "ui/common/document/channel_document.h"
 #include "ui/common/document/channel_edits.h"
@@ -29,6 +30,22 @@ QString typeNameIn(const broker::DestinationName &named)
     const bool namesType = named.kind == broker::DestinationKind::Topic
         && named.name.startsWith(prefix) && isLiteralName(named.name);
     return namesType ? named.name.mid(prefix.size()) : QString();
+}
+
+// The counters start with the broker, so messages that wait count too.
+bool hasSenders(const broker::DestinationStatus &destination)
+{
+    return destination.producers > 0 || destination.messagesIn > 0 || destination.messages > 0;
+}
+
+bool hasReaders(const broker::DestinationStatus &destination, const broker::Status &status)
+{
+    if (destination.name.kind == broker::DestinationKind::Queue)
+        return destination.consumers > 0 || destination.messagesOut > 0;
+    return std::ranges::any_of(status.subscriptions, [&](const broker::SubscriptionStatus &each) {
+        return each.destination.kind == broker::DestinationKind::Topic
+            && broker::matchesPattern(each.destination.name, destination.name.name);
+    });
 }
 
 } // namespace
@@ -77,6 +94,34 @@ std::optional<broker::DestinationName> BrokerNames::meantBy(
     return exists ? std::optional(named) : std::nullopt;
 }
 
+bool BrokerNames::lacksOtherEnd(const broker::DestinationName &named, ConnectorMode mode) const
+{
+    const auto stored = std::ranges::find(status.destinations, named,
+                                          &broker::DestinationStatus::name);
+    if (stored == status.destinations.end() || stored->origin != broker::Origin::Automatic)
+        return false;
+    return mode == ConnectorMode::Source ? !hasSenders(*stored) : !hasReaders(*stored, status);
+}
+
+std::optional<broker::DestinationName> BrokerNames::similarTo(const broker::DestinationName &named,
+                                                              ConnectorMode mode) const
+{
+    const std::vector<broker::DestinationName> all = destinations();
+    const bool isInUse = std::ranges::count(all, named) > 0 && !lacksOtherEnd(named, mode);
+    if (isInUse || !isLiteralName(named.name))
+        return std::nullopt;
+
+    QStringList candidates;
+    for (const broker::DestinationName &each : all) {
+        if (each.kind == named.kind && !lacksOtherEnd(each, mode))
+            candidates << each.name;
+    }
+    const QString name = authoring::brokerNameMeantBy(named.name, candidates);
+    if (name.isEmpty())
+        return std::nullopt;
+    return broker::DestinationName{named.kind, name};
+}
+
 BrokerNameLine::BrokerNameLine(ChannelDocument &document, MetaDataId connector, QWidget *parent)
     : QWidget(parent), m_document(document), m_connector(connector),
       m_text(new ColorLabel(Token::Text2, this)), m_correct(new LinkButton({}, this))
@@ -114,6 +159,14 @@ const ConnectorConfig *BrokerNameLine::config() const
     return m_document.channel().connector(m_connector);
 }
 
+// Returns `named` itself if nothing is more likely.
+broker::DestinationName BrokerNameLine::suggestionFor(const broker::DestinationName &named) const
+{
+    if (const auto meant = m_names.meantBy(named); meant && *meant != named)
+        return *meant;
+    return m_names.similarTo(named, config()->mode).value_or(named);
+}
+
 void BrokerNameLine::refresh()
 {
     const auto named = config() ? authoring::embeddedDestinationOf(*config()) : std::nullopt;
@@ -121,7 +174,7 @@ void BrokerNameLine::refresh()
     if (!named)
         return;
 
-    const broker::DestinationName meant = m_names.meantBy(*named).value_or(*named);
+    const broker::DestinationName meant = suggestionFor(*named);
     const bool isTopic = meant.kind == broker::DestinationKind::Topic;
     m_correct->setText((isTopic ? tr("Use the topic %1") : tr("Use the queue %1")).arg(meant.name));
     m_correct->setVisible(meant != *named);
@@ -160,22 +213,37 @@ QString BrokerNameLine::describe(const broker::DestinationName &named) const
             .arg(type, name);
     if (!type.isEmpty())
         return tr("On the embedded broker. This workspace has no document type %1.").arg(type);
-    if (meant)
+    if (meant && (*meant != named || !m_names.lacksOtherEnd(named, config()->mode)))
         return (isTopic ? tr("The embedded broker has the topic %1.")
                         : tr("The embedded broker has the queue %1."))
             .arg(name);
-    if (m_names.status.state == broker::State::Stopped)
+
+    const auto similar = m_names.similarTo(named, config()->mode);
+    if (similar)
+        return describeUnused(named) + u' ' + tr("Did you mean %1?").arg(similar->name);
+    if (!meant && m_names.status.state == broker::State::Stopped)
         return tr("On the embedded broker, which starts when a channel uses it.");
+    return describeUnused(named);
+}
+
+QString BrokerNameLine::describeUnused(const broker::DestinationName &named) const
+{
+    if (m_names.lacksOtherEnd(named, config()->mode)) {
+        return (config()->isSource() ? tr("Nothing has been sent to %1 since the broker started.")
+                                     : tr("Nobody reads %1 at present."))
+            .arg(named.name);
+    }
+    const bool isTopic = named.kind == broker::DestinationKind::Topic;
     return isTopic ? tr("The embedded broker has no such topic yet. It creates it on first use.")
                    : tr("The embedded broker has no such queue yet. It creates it on first use.");
 }
 
 void BrokerNameLine::correct()
 {
-    const auto meant = m_names.meantBy(*authoring::embeddedDestinationOf(*config()));
+    const auto meant = suggestionFor(*authoring::embeddedDestinationOf(*config()));
     (void)m_document.edit(m_correct->text(), [&](PropertyTree &document) {
         PropertyTree &properties = *connectorElement(document, m_connector)->child("properties");
-        authoring::setBrokerDestination(properties, *meant);
+        authoring::setBrokerDestination(properties, meant);
         if (m_connector == sourceMetaDataId)
             authoring::completeSubscriber(properties, m_document.channel().name);
     });

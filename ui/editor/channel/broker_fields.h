@@ -26,6 +26,12 @@ struct BrokerNames
     /// Returns the queue or topic that `named` is probably meant to be: itself if it is known, else
     /// one of the other kind, or the topic of the document type with that name.
     std::optional<broker::DestinationName> meantBy(const broker::DestinationName &named) const;
+    /// Returns whether `named` exists only because it was used, and shows no sign of anyone at the
+    /// end that is opposite to a connector with `mode`.
+    bool lacksOtherEnd(const broker::DestinationName &named, ConnectorMode mode) const;
+    /// Returns a queue or topic with a similar name that has the other end which `named` lacks.
+    std::optional<broker::DestinationName> similarTo(const broker::DestinationName &named,
+                                                     ConnectorMode mode) const;
 };
 
 /// The line below the destination name of a JMS connector on the embedded broker. It says what the
@@ -43,7 +49,9 @@ public:
 private:
     const ConnectorConfig *config() const;
     void refresh();
+    broker::DestinationName suggestionFor(const broker::DestinationName &named) const;
     QString describe(const broker::DestinationName &named) const;
+    QString describeUnused(const broker::DestinationName &named) const;
     void correct();
     void useAnotherBroker();
 
