@@ -10,6 +10,7 @@
 #include "engine/db/jdbc_url.h"
 #include "engine/model/secrets/credentials.h"
 #include "engine/model/secrets/jdbc_paths.h"
+#include "engine/script/near_miss.h"
 
 #include <QFileInfo>
 #include <QRegularExpression>
@@ -133,12 +134,14 @@ bool isMistypedUrl(const QString &url, const QString &driver)
         uR"(^jdbc:((jtds:)?sqlserver://(\[[^\]]+\]|[^:;/\s]*)(:\d+)?([;/]|$)|oracle:(thin|oci8?):.*@.))"_s);
     if (url.contains(vendor))
         return !url.contains(vendorForm);
-    // The scheme starts like that of the selected driver, as in jdbc:postgress, and is no variant
-    // of it, such as jdbc:mysql+srv.
+    // The scheme resembles that of the selected driver, as in jdbc:postgress or jdbc:msql, and is
+    // no variant of it, such as jdbc:mysql+srv.
     const QString scheme = url.section(u':', 1, 1);
     return std::ranges::any_of(driverChoices(), [&](const DriverChoice &choice) {
         const QString expected = QString::fromLatin1(choice.urlTemplate).section(u':', 1, 1);
-        return driver == QLatin1String(choice.className) && scheme.startsWith(expected.left(2))
+        const bool isSimilar = scheme.startsWith(expected.left(2))
+            || !nearMiss(scheme, {expected}).isEmpty();
+        return driver == QLatin1String(choice.className) && isSimilar
             && scheme.section(u'+', 0, 0) != expected;
     });
 }

@@ -625,6 +625,14 @@ def a_mistyped_jdbc_url_is_an_error_in_a_folder_too(w):
 
 
 @check
+def a_jdbc_url_that_lacks_a_letter_is_an_error_in_a_folder(w):
+    settings = {"driver": "com.mysql.cj.jdbc.Driver", "url": "jdbc:msql://db/lab", "query": "do 1"}
+    writer = "Database Writer", "DatabaseDispatcher", settings
+    found = problems(w, folder_of(w, w.channel("a", None, writer)), code=1)
+    expect([p["text"][:4] for p in found if p["severity"] == ERROR], ["url:"])
+
+
+@check
 def as4_import_names_unknown_certificates_and_channels(w):
     w.run("import", w.channel("known"))
     w.run("create-certificate", "--alias", "ours", "--host", "localhost")
