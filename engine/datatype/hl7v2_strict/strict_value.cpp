@@ -7,7 +7,9 @@
 
 #include <QRegularExpression>
 
+#include <algorithm>
 #include <array>
+#include <cctype>
 
 namespace millrace {
 
@@ -34,10 +36,17 @@ bool isFormattingCommand(QByteArrayView code)
     return code.startsWith('.') || code == "H" || code == "N";
 }
 
+// C, M and X take hexadecimal digits, so the folder in "\\pacs\Cardio\1.pdf" is text.
 bool isKeptSequence(QByteArrayView code)
 {
-    return isFormattingCommand(code)
-        || (!code.isEmpty() && QByteArrayView("CMXZ").contains(code.front()));
+    if (isFormattingCommand(code) || code.startsWith('Z'))
+        return true;
+    if (code.size() < 2)
+        return false;
+    const QByteArrayView digits = code.sliced(1);
+    const bool hasLength = code.front() == 'X' || (code.front() == 'C' && digits.size() == 4)
+        || (code.front() == 'M' && (digits.size() == 4 || digits.size() == 6));
+    return hasLength && std::ranges::all_of(digits, [](char c) { return std::isxdigit(uchar(c)); });
 }
 
 // Returns what is between the escape character that starts `text` and the next one. It is empty if

@@ -117,6 +117,11 @@ private Q_SLOTS:
         row("forged original", "<PID><PID.1 millrace-er7='1^x|y'>1</PID.1></PID>", "\rPID|1\r");
         row("forged command", "<PID><PID.1><escape V='.a|b'/></PID.1></PID>",
             "\rPID|\\E\\.a\\F\\b\\E\\\r");
+        row("folders", "<PID><PID.1>\\Cardio\\ \\Mail\\ \\Xray\\</PID.1></PID>",
+            "\rPID|\\E\\Cardio\\E\\ \\E\\Mail\\E\\ \\E\\Xray\\E\\\r");
+        row("hexadecimal sequences",
+            "<PID><PID.1>\\C2842\\ \\M2442\\ \\X0D0A\\ \\Z1\\</PID.1></PID>",
+            "\rPID|\\C2842\\ \\M2442\\ \\X0D0A\\ \\Z1\\\r");
         row("required segment", "<ADT_A01.INSURANCE><IN2/></ADT_A01.INSURANCE>", "\rIN1|\rIN2|\r");
         row("two values", "<PID><PID.3><CX.1>a</CX.1><CX.1>b</CX.1></PID.3></PID>",
             "error: The element <CX.1> has more than one value");
