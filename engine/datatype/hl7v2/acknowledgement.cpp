@@ -8,6 +8,7 @@
 #include "engine/text/java/java_date_format.h"
 
 #include <QList>
+#include <QRegularExpression>
 
 #include <algorithm>
 #include <initializer_list>
@@ -58,6 +59,22 @@ struct Reply
     QByteArray text, error;
 };
 
+// A script may append fields and segments to a text. Any other line, as of a stack trace, would be
+// a malformed segment, for which the sender may reject the whole acknowledgment.
+QByteArray withEscapedLineBreaks(const QByteArray &text, const Er7Delimiters &delimiters)
+{
+    if (!text.contains('\r') && !text.contains('\n'))
+        return text;
+    const QString field = QRegularExpression::escape(QString::fromUtf8(delimiters.field));
+    const QRegularExpression strayBreak(uR"((?>\r\n?|\n)(?![\r\n]*+(?:\z|[A-Z][A-Z\d]{2})"_s + field
+                                        + u"))"_s);
+    const QByteArray escape = orElse(delimiters.escape, "\\").toByteArray();
+    QByteArrayList lines;
+    for (const QString &line : QString::fromUtf8(text).split(strayBreak))
+        lines << line.toUtf8();
+    return lines.join(QByteArray(escape + ".br" + escape));
+}
+
 QByteArray er7Acknowledgement(const Reply &reply, const Er7Delimiters &delimiters,
                               const QByteArray &segmentDelimiter)
 {
@@ -102,12 +119,12 @@ QByteArray er7Acknowledgement(const Reply &reply, const Er7Delimiters &delimiter
     field(reply.code);
     field(reply.controlId);
     if (!reply.text.isEmpty())
-        field(reply.text);
+        field(withEscapedLineBreaks(reply.text, delimiters));
     append(ack, segmentDelimiter);
 
     if (!reply.error.isEmpty()) {
         append(ack, "ERR");
-        field(reply.error);
+        field(withEscapedLineBreaks(reply.error, delimiters));
         append(ack, segmentDelimiter);
     }
     return ack;

@@ -47,6 +47,17 @@ def acknowledgment(box, response, *destinations, step="1;"):
     return Mllp(port).send((MSH % 1).encode()).partition(b"MSA|")[2][:2].decode()
 
 
+@check
+def a_text_of_several_lines_stays_in_its_field_of_the_acknowledgment(box):
+    port = reserve_port()
+    step = r"""responseMap.put('ack', ACKGenerator.generateAckResponse(
+        connectorMessage.getRawData(), 'AE', 'No ward\r\n\tat line 2\nPID is bad\rERR|PID^1^3'));"""
+    source = local_source(TCP, port)
+    box.serve(with_hl7(box.channel("out", source, step=step, settings={RESPONSE: "ack"})))
+    segments = Mllp(port).send((MSH % 1).encode()).splitlines()
+    expect(segments[1:3], [b"MSA|AE|1|No ward\\.br\\\tat line 2\\.br\\PID is bad", b"ERR|PID^1^3"])
+
+
 def ward_sender(box, peer, **members):
     return destination(box, http_sender(peer, content="ward=${ward}"), **members)
 
