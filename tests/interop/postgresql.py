@@ -55,6 +55,26 @@ def commits_several_statements_together(box, db):
     expect(db.sql("SELECT id, done FROM t ORDER BY id"), ["1|2", "22|0"])
 
 
+def too_many_values_leave_the_connection_open(box, db):
+    db.fill(1)
+    step = f"""var db = DatabaseConnectionFactory.createDatabaseConnection(
+            '', '{db.url}', 'lab', '{PASSWORD}');
+        function update(count) {{
+            var values = new java.util.ArrayList(), marks = [];
+            for (var i = 0; i < count; i++) {{ values.add('1'); marks.push('?'); }}
+            db.executeUpdate('UPDATE t SET done = done + 1 WHERE id IN (' + marks + ')', values);
+        }}
+        db.setAutoCommit(false);
+        update(1);
+        try {{ update(65536); }} catch (e) {{ if (/at most 65535/.test(e)) update(40000); }}
+        db.commit();
+        db.close();"""
+    box.serve(box.channel("c", step=step))
+    box.send("c", b"x")
+    box.wait_for("c", sent=1)
+    expect(db.sql("SELECT done FROM t"), ["2"])
+
+
 def keeps_types(box, db):
     """Both rows have the same local time. See jdbc_types.py for all types."""
     db.sql(
@@ -235,6 +255,7 @@ register(
     Postgres,
     reconnects,
     commits_several_statements_together,
+    too_many_values_leave_the_connection_open,
     keeps_types,
     binds_dates,
     binds_days_and_local_times,

@@ -22,28 +22,30 @@ using StepKind = Continuation::Kind;
 Result<void> addDocumentErrors(const ChannelRows &channel,
                                const std::map<QString, std::vector<Continuation::Place *>> &places)
 {
-    if (places.empty())
-        return {};
-    QVariantList ids;
+    // SQLite may allow only 32,766 parameters, and PostgreSQL allows 65,535.
+    constexpr qsizetype idsPerQuery = 30'000;
+    QVariantList all;
     for (const auto &entry : places)
-        ids += entry.first;
+        all += entry.first;
 
-    // The log has no index of documents, so it is read once for all of them.
-    ASSIGN_OR_RETURN(
-        QSqlQuery rows,
-        channel.connection.query(
-            u"SELECT document_id, error FROM publish_audit WHERE document_id IN (%1) ORDER BY id"_s
-                .arg(QStringList(ids.size(), u"?"_s).join(u',')),
-            ids));
+    // The log has no index of documents, so it is read as few times as possible.
+    for (qsizetype first = 0; first < all.size(); first += idsPerQuery) {
+        const QVariantList ids = all.mid(first, idsPerQuery);
+        const QString sql = u"SELECT document_id, error FROM publish_audit"
+                            " WHERE document_id IN (%1) ORDER BY id"_s;
+        ASSIGN_OR_RETURN(
+            QSqlQuery rows,
+            channel.connection.query(sql.arg(QStringList(ids.size(), u"?"_s).join(u',')), ids));
 
-    while (rows.next()) {
-        const QString id = rows.value(0).toString();
-        const Result<QByteArray> error = channel.codec.decode(
-            rows.value(1).toByteArray(), RowIdentity::document(id + u"/error"_s));
-        if (!error || error->isEmpty())
-            continue;
-        for (Continuation::Place *place : places.at(id))
-            place->error = QString::fromUtf8(*error);
+        while (rows.next()) {
+            const QString id = rows.value(0).toString();
+            const Result<QByteArray> error = channel.codec.decode(
+                rows.value(1).toByteArray(), RowIdentity::document(id + u"/error"_s));
+            if (!error || error->isEmpty())
+                continue;
+            for (Continuation::Place *place : places.at(id))
+                place->error = QString::fromUtf8(*error);
+        }
     }
     return {};
 }
