@@ -168,6 +168,7 @@ private Q_SLOTS:
         m_user->window()->navigateTo({PageId::Start});
         QVERIFY(m_user->click("template6") && m_user->write("templateName", u"Ward\n"_s));
         const char *nameField = "field.properties/destinationName";
+        QVERIFY(m_user->see<QComboBox>(nameField)->isAncestorOf(m_user->window()->focusWidget()));
         QVERIFY(m_user->write(nameField, u"invoces"_s));
         VERIFY_CONTAINS(m_user->label("brokerNameText"), u"Did you mean invoices?");
 

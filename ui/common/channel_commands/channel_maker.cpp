@@ -198,7 +198,8 @@ void ChannelMaker::makeFromTemplate(int templateIndex, const TemplateValues &val
     setMetaDataColumns(channel, m_configurationService.workspaceSettings().newChannelColumns);
     prepareFolder(values.folder, [this, chosen, xml = writeProperties(channel)] {
         if (chosen.isBlank || chosen.unfinishedConnector)
-            openWhenStored(m_channelService.importXml(xml), chosen.unfinishedConnector);
+            openWhenStored(m_channelService.importXml(xml), chosen.unfinishedConnector,
+                           chosen.unfinishedKey);
         else
             make(xml);
     });
@@ -295,14 +296,14 @@ QString ChannelMaker::copyName(const QString &name,
 }
 
 void ChannelMaker::openWhenStored(const QFuture<Result<ImportOutcome>> &stored,
-                                  std::optional<MetaDataId> connector)
+                                  std::optional<MetaDataId> connector, const QByteArray &key)
 {
-    whenReady(this, stored, [this, connector](const Result<ImportOutcome> &result) {
+    whenReady(this, stored, [this, connector, key](const Result<ImportOutcome> &result) {
         if (!result.ok() || result->channels.empty())
             Q_EMIT failed(tr("The channel could not be created."),
                           result.ok() ? QString() : result.error().message);
         else if (connector)
-            Q_EMIT unfinished(result->channels.front(), *connector);
+            Q_EMIT unfinished(result->channels.front(), *connector, key);
         else
             Q_EMIT editable(result->channels.front());
     });

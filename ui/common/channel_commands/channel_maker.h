@@ -60,7 +60,8 @@ Q_SIGNALS:
     /// Emitted when a blank or cloned channel is stored and should be opened in the editor.
     void editable(const QString &channelId);
     /// Emitted instead of editable() for a ChannelTemplate::unfinishedConnector.
-    void unfinished(const QString &channelId, millrace::MetaDataId connector);
+    void unfinished(const QString &channelId, millrace::MetaDataId connector,
+                    const QByteArray &key);
     /// Emitted when the channel is deployed and all messages have been sent.
     void finished(const QString &channelId);
     /// Reports an error with a headline and its cause.
@@ -78,7 +79,7 @@ private:
     void storeCopy(const Result<QByteArray> &file);
     void copyWarningLevels(const ChannelId &from, const ChannelId &to);
     void openWhenStored(const QFuture<Result<ImportOutcome>> &stored,
-                        std::optional<MetaDataId> connector = {});
+                        std::optional<MetaDataId> connector = {}, const QByteArray &key = {});
     void deploy(const ChannelId &id, std::deque<QByteArray> messages,
                 const QStringList &acceptedQueues = {});
     void sendInOrder(const ChannelId &id, std::deque<QByteArray> messages,

@@ -96,9 +96,9 @@ ChannelDialogs::ChannelDialogs(const EngineServices &services, ChannelList &chan
         Q_EMIT navigationRequested({PageId::Channel, id, SummaryPlace{u"name"_s}});
     });
     connect(&maker, &ChannelMaker::unfinished, this,
-            [this](const QString &id, MetaDataId connector) {
+            [this](const QString &id, MetaDataId connector, const QByteArray &key) {
                 m_channels.reload();
-                Q_EMIT navigationRequested({PageId::Channel, id, ConnectorPlace{connector}});
+                Q_EMIT navigationRequested({PageId::Channel, id, ConnectorPlace{connector, key}});
             });
     connect(&maker, &ChannelMaker::finished, this, &ChannelDialogs::showMade);
 }
