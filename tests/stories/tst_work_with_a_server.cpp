@@ -159,6 +159,7 @@ private Q_SLOTS:
         QVERIFY(await(window.engine().services().servers.addServer(profile)));
         QVERIFY(window.open(u"servers"_s));
         auto *table = window.find<QTreeWidget>("serverChannels");
+        QCOMPARE(table->headerItem()->text(6), u"Waiting"_s); // As on the page Channels.
         table->setCurrentItem(table->topLevelItem(1));
         QVERIFY(window.run(u"servers.reprocess"_s));
         const auto *list = window.find<QListWidget>("serverFailures");

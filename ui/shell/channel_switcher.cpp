@@ -96,6 +96,8 @@ void ChannelSwitcher::popup(const QPoint &position)
                                     std::max(scaled(300, this), sizeHint().width()),
                                     scaled(640, this)),
                          std::clamp(m_list->count(), 1, 16) * scaled(24, this));
+    if (m_list->count() == 0)
+        m_list->hide();
     adjustSize();
     const QRect room = parentWidget()->screen()->availableGeometry();
     move(std::max(room.left(), std::min(position.x(), room.right() - width())),

@@ -28,6 +28,7 @@
 #include <QComboBox>
 #include <QInputDialog>
 #include <QLabel>
+#include <QLayout>
 #include <QLineEdit>
 #include <QListView>
 #include <QListWidget>
@@ -624,6 +625,17 @@ private Q_SLOTS:
         QVERIFY(window.run(u"window.split"_s) && window.find("workspaceTree"));
         window->resize(1920, 1080);
         QVERIFY(waitForIdle() && window.run(u"window.split"_s) && window.find("workspaceTree"));
+    }
+
+    void anEmptyChannelListHasNoBlankRow()
+    {
+        Workspace workspace;
+        MainWindow window(workspace.engine().services());
+        window.show();
+        QVERIFY(waitForIdle());
+        window.findChild<QAbstractButton *>(u"openChannel"_s)->click();
+        QVERIFY(window.findChild<QWidget *>(u"channelSwitcher"_s)->isVisible());
+        QVERIFY(!window.findChild<QWidget *>(u"switcherList"_s)->isVisible());
     }
 
     void firstWindowFitsTheScreen()

@@ -57,7 +57,7 @@ ServerChannelTable::ServerChannelTable(QWidget *parent) : QTreeWidget(parent)
     setObjectName(u"serverChannels"_s);
     setAccessibleName(tr("Channels of the server"));
     setHeaderLabels({tr("Channel"), tr("Compared"), tr("State"), tr("Received"), tr("Sent"),
-                     tr("Errors"), tr("Queued"), tr("Pulled"), tr("Review")});
+                     tr("Errors"), tr("Waiting"), tr("Pulled"), tr("Review")});
     setFrameShape(QFrame::NoFrame);
     setRootIsDecorated(false);
     setUniformRowHeights(true);
