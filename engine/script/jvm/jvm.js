@@ -33,6 +33,8 @@ const hasHandle = (value) => handleOf(value) !== undefined;
 // Returns the JVM's equivalent of a built-in Java value, if it has one.
 const jvmCopy = (value) => {
     const name = value[javaTag];
+    if (value instanceof JavaThrowable && value.className === 'java.text.ParseException')
+        return jdk('text.ParseException')(value.message, 0);
     if (value instanceof JavaThrowable)
         return jdk('lang.RuntimeException')(String(value));
     if (value.className_ === 'java.util.Map.Entry')

@@ -119,6 +119,18 @@ class JavaResources(unittest.TestCase):
             self.cli("send", "--channel", "raw_raw", "-")
             self.assertIn("\"'m'\"", json.dumps(engine.messages("raw_raw")))
 
+    def test_the_jvm_gets_the_exception_of_a_bad_date(self):
+        self.import_channel(
+            "try { DateUtil.getDate('yyyyMMdd', msg); } catch (e) {"
+            " var held = new java.lang.ref.SoftReference(e.javaException);"
+            " msg = 'is ' + held.get().getClass().getName(); }"
+        )
+        self.use_libraries()
+        with self.engine() as engine:
+            self.cli("deploy", "--channel", "raw_raw")
+            self.cli("send", "--channel", "raw_raw", "-")
+            self.assertIn("is java.text.ParseException", json.dumps(engine.messages("raw_raw")))
+
     def test_connector_uses_a_driver(self):
         self.import_channel(
             writer={
