@@ -152,7 +152,9 @@ bool mayRepeatInHl7(const PathPart &part)
     const qsizetype depth = part.name.count(u'.');
     if (depth == 0)
         return hl7SegmentMayRepeat(part.name);
-    return depth == 1 && keepsRepetitionsApart({{part.name}}, Format::Kind::Hl7);
+    if (depth > 1)
+        return false;
+    return keepsRepetitionsApart({{part.name}}, Format::Kind::Hl7);
 }
 
 Path testedList(const Assignment &removal, const Table &table)

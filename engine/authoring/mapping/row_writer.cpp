@@ -479,7 +479,8 @@ Result<QString> removalScript(const Assignment &removal, const Scope &scope)
         return path.back().name.startsWith(u'@') ? PathUse::Field : PathUse::Whole;
     };
     QString arguments = u"%1, [%2]"_s.arg(scope.root(Side::Target), literal(allZSegments));
-    if (target != Path{{allZSegments}} || scope.format(Side::Target).kind != Format::Kind::Hl7) {
+    const Path zSegments{{allZSegments}};
+    if (target != zSegments || scope.format(Side::Target).kind != Format::Kind::Hl7) {
         ASSIGN_OR_RETURN(arguments, targetReference(target, useOf(target), scope));
     }
     Scope tested = scope;

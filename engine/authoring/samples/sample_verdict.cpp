@@ -300,7 +300,9 @@ SampleVerdict testVerdict(const TestOutcome &outcome, SampleVerdict verdict)
         const Kind kind = outcome.obstacle.blocked ? Kind::Blocked : Kind::Difference;
         const bool isExplained = !verdict.empty()
             && (verdict.front().isFailure() || verdict.front().kind == kind);
-        return isExplained ? verdict : SampleVerdict{{kind, {}, outcome.obstacle.text}};
+        if (isExplained)
+            return verdict;
+        return {{kind, {}, outcome.obstacle.text}};
     }
 
     // An error that the test does not expect explains the differences better than they do.

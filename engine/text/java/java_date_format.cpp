@@ -143,9 +143,7 @@ int weekYear(const CalendarFields &fields)
 
 int numberFor(const CalendarFields &fields, char letter, int count)
 {
-    const DateField field = fieldOf(letter);
-    MILLRACE_CHECK(field != CalendarFields::Count);
-    const int value = letter == 'Y' ? weekYear(fields) : fields.values[field];
+    const int value = letter == 'Y' ? weekYear(fields) : fields.values.at(fieldOf(letter));
     switch (letter) {
     case 'y':
     case 'Y': return count == 2 ? value % 100 : value;
@@ -173,7 +171,7 @@ Result<QString> formatFields(const QString &pattern, Timestamp time, int offset,
         if (!letter)
             result += token.text;
         else if (const QStringList *names = namesOf(locale, letter, count))
-            result += names->at(fields.values[fieldOf(letter)] - (letter == 'E' ? 1 : 0));
+            result += names->at(fields.values.at(fieldOf(letter)) - (letter == 'E' ? 1 : 0));
         else if (letter == 'z')
             result += zoneName(count);
         else if (letter == 'Z' || letter == 'X')

@@ -126,8 +126,9 @@ private:
         };
         if (std::ranges::any_of(value.path, hasName))
             return mapping::touches(path, value.path, m_table.inbound.kind);
-        return !value.title.isEmpty()
-            && mapping::touches(path, {value.path[0], {value.title}}, m_table.inbound.kind);
+        if (value.title.isEmpty())
+            return false;
+        return mapping::touches(path, {value.path[0], {value.title}}, m_table.inbound.kind);
     }
 
     // `written` is the path as in the row, which tells the loop that it belongs to.

@@ -256,10 +256,10 @@ int placeInWords(const QString &text, const NamedFields &message)
                             1, match.captured(4).toInt()});
     }
     const QRegularExpressionMatch match = row.match(text);
-    return match.hasMatch()
-        ? treePlace(message,
-                    {{u"row"_s, match.captured(1).toInt() - 1}, {u"column"_s + match.captured(2)}})
-        : -1;
+    if (!match.hasMatch())
+        return -1;
+    return treePlace(
+        message, {{u"row"_s, match.captured(1).toInt() - 1}, {u"column"_s + match.captured(2)}});
 }
 
 } // namespace
