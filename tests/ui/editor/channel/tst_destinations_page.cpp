@@ -821,7 +821,8 @@ private Q_SLOTS:
             "pluginProperties/"
             "org.openintegrationengine.tlsmanager.shared.properties.TLSConnectorProperties/";
         const QByteArray key = plugin + "isTlsManagerEnabled";
-        const ConnectorTypeInfo &type = typeNamed(u"HTTP Sender"_s);
+        const QString name = u"HTTP Sender"_s;
+        const ConnectorTypeInfo &type = typeNamed(name);
         PropertyTree properties;
         properties.set(key, "false");
         properties.set(QByteArray(plugin + "serverCertificateAlias"), "lab");

@@ -105,12 +105,12 @@ private Q_SLOTS:
 
     void changesFromElsewhereDoNotReplaceEdits()
     {
-        QVERIFY(await(service().saveLookupTables({m_sex, {u"Ward"_s}}, Unconditional())).ok()
-                && waitForIdle());
+        QVERIFY(await(service().saveLookupTables({m_sex, {u"Ward"_s}}, Unconditional())).ok());
+        QVERIFY(waitForIdle());
         QCOMPARE(names()->count(), 2);
         rows()->item(0, 1)->setText(u"f"_s);
-        QVERIFY(await(service().saveLookupTables({{u"Sex"_s}}, Unconditional())).ok()
-                && waitForIdle());
+        QVERIFY(await(service().saveLookupTables({{u"Sex"_s}}, Unconditional())).ok());
+        QVERIFY(waitForIdle());
         QVERIFY(hasConflict());
         QCOMPARE(rows()->item(0, 1)->text(), u"f"_s);
     }
@@ -119,8 +119,8 @@ private Q_SLOTS:
     {
         const LookupTable race{u"Race"_s};
         const LookupTable ward{u"Ward"_s, u"changed"_s};
-        QVERIFY(await(service().saveLookupTables({m_sex, {u"Ward"_s}}, Unconditional())).ok()
-                && waitForIdle());
+        QVERIFY(await(service().saveLookupTables({m_sex, {u"Ward"_s}}, Unconditional())).ok());
+        QVERIFY(waitForIdle());
         rows()->item(0, 1)->setText(u"f"_s);
         QVERIFY(await(service().saveLookupTables({race, m_sex, ward}, Unconditional())).ok()
                 && waitForIdle());
@@ -156,8 +156,8 @@ private Q_SLOTS:
         rows()->setFocus();
         rows()->editItem(rows()->item(1, 1));
         QTest::keyClicks(QApplication::focusWidget(), u"m"_s);
-        QVERIFY(await(service().saveLookupTables({m_sex, {u"Ward"_s}}, Unconditional())).ok()
-                && waitForIdle());
+        QVERIFY(await(service().saveLookupTables({m_sex, {u"Ward"_s}}, Unconditional())).ok());
+        QVERIFY(waitForIdle());
         QCOMPARE(names()->count(), 1); // The change waits for the cell.
         QVERIFY(save());
         QCOMPARE(names()->count(), 2);

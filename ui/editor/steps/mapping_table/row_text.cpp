@@ -241,7 +241,9 @@ Path outsideGroupsOfSample(const Path &found, const FieldLookup &lookup)
     const Path &list = lookup.lists.back();
     const bool isInOwnGroup = lookup.isSource && mapping::isListAcrossOrders(list) && mayRepeat
         && name != list.front().name && !name.startsWith(u'Z');
-    return isInOwnGroup ? Path{list.front(), {name, 0}} : found;
+    if (!isInOwnGroup)
+        return found;
+    return {list.front(), {name, 0}};
 }
 
 FoundField findHl7Field(const Path &typed, const FieldLookup &lookup)
