@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Fills a workspace with an earlier version, and compares the CPU time of finding a patient,
 and of making the word lists."""

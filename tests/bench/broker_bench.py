@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Compares the embedded broker's speed with RabbitMQ and Artemis, and restarts it with a large backlog.
 

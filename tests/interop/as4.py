@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: default-jdk-headless libssl-dev maven openssl pkgconf
 """Exchanges AS4 messages with phase4, and fragments with WSS4J and asx-rs. See docs/reference/as4_interoperability.md.

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: openssh-server
 """Runs the service tests and UI stories with their engines attached through a real sshd.

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: iproute2 libmemcached11 libmemcachedutil2 mariadb-client-core mariadb-server-core mount
 # packages: openssh-server openssl postfix postgresql samba vsftpd

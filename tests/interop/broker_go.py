@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: golang-go ca-certificates
 """Runs the integration tests of Azure/go-amqp, from the Go module proxy, against the embedded broker."""

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tests the embedded broker with Qpid Proton for Python, including kills and hostile clients.
 

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: openssl tinyproxy-bin
 """Tests the HTTP Sender with tinyproxy, and that the environment does not choose its proxy."""

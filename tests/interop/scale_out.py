@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: default-jdk-headless maven openssl
 """Runs resources/examples/scale_out on Apache Kafka, breaks its parts, and measures its rates. Then

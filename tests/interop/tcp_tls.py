@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: openssl
 """Tests TLS, the certificate store and the TCP connectors against openssl and Python's ssl module."""

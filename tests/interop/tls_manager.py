@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: openssl
 """Tests the settings of OIE's TLS Manager plugin, with CRLs and OCSP responses from openssl."""

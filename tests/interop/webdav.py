@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: apache2-bin openssl
 """Tests the file connectors against Apache's mod_dav, over HTTPS."""

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tests the OCI image in the file --millrace. Run it through packaging/check_release.sh.
 

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tests that --millrace delivers what the earlier version --old left waiting or failed in a workspace.
 

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Has the earlier program --millrace fill a workspace, and packs it as a fixture for
 tests/e2e/storage/old_workspaces.py. See tests/e2e/data/README.md.

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks that each way to import or deploy reports what `validate` reports, and the rules that
 OIE keeps in its Administrator."""

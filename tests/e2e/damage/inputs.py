@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Sends incomplete, miscounted and oddly saved input, and similar input that is right, and compares
 what the receivers get."""

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks what is reported about a batch that is incomplete, empty or wrongly encoded."""
 import pathlib

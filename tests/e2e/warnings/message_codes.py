@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Raises the warnings of messages by their codes, follows their advice, and reads what arrives."""
 import dataclasses
