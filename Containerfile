@@ -26,6 +26,16 @@ RUN bash -euo pipefail -c '. packaging/packages.sh; \
     [ "$TESTS" != all ] || install_packages "${full_suite_packages[@]}"; \
     apt-get clean'
 
+# The tests have no network, and build/ is a mount. The scripts link to these environments from there.
+COPY .python-version /opt/tools/
+COPY packaging/python.sh packaging/requirements.txt /opt/tools/packaging/
+COPY packaging/eslint /opt/tools/packaging/eslint
+RUN cd /opt/tools && bash -euo pipefail -c '. packaging/python.sh; \
+    use_python; \
+    if [ "$TESTS" = all ]; then packaging/python.sh; packaging/eslint/install.sh; fi; \
+    rm -rf ~/.cache/pip ~/.npm'
+ENV MILLRACE_TOOLS=/opt/tools/build
+
 # The first account is for dev containers. The second gives a name to the user of the host, without
 # which programs such as ssh and initdb refuse to run.
 ARG USER_ID=1000

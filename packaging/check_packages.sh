@@ -113,7 +113,8 @@ in_root private root purge_packages
 if [ -n "$old" ]; then
     say "Upgrading workspaces that have waiting messages"
     # These programs run on this machine, which has the libraries if it has built them.
-    install_packages openssl postgresql python3-qpid-proton
+    install_packages openssl postgresql "${proton_packages[@]}"
+    use_python python-qpid-proton
     for version in old new; do
         dpkg-deb --extract "$root/packages/$version"/millrace-server_*.deb "$root/packages/$version"
     done

@@ -20,7 +20,8 @@ shift
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 . packaging/setup.sh
 . packaging/roots.sh
-install_packages iproute2 mmdebstrap openssl postgresql python3 umoci weston xdotool xvfb
+install_packages iproute2 mmdebstrap openssl postgresql umoci weston xdotool xvfb
+use_python
 root=$roots/trial
 dist=$PWD/build/dist
 folder='/opt/with space'

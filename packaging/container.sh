@@ -70,7 +70,8 @@ select_engine() {
 # image_name short|all: the tag changes with everything that the image is made from.
 image_name() {
     local digest
-    digest=$(cat Containerfile packaging/{packages,quickjs,toolchain}.sh - <<<"$(id -u) ${MILLRACE_BASE_IMAGE:-}" | sha256sum)
+    digest=$(cat Containerfile .python-version packaging/{packages,python,quickjs,toolchain}.sh \
+        packaging/requirements.txt packaging/eslint/{.npmrc,*.*} - <<<"$(id -u) ${MILLRACE_BASE_IMAGE:-}" | sha256sum)
     echo "localhost/millrace-build:$1-${digest:0:12}"
 }
 

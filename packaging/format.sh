@@ -5,15 +5,17 @@
 #   packaging/format.sh [FILE...]           rewrites the files, or all sources
 #   packaging/format.sh --check [FILE...]   changes nothing; fails if a file is not formatted
 #
-# Versions of clang-format disagree, so this uses version 19, which both Debian 12 and 13 provide.
-# On other systems, set CLANG_FORMAT to its path. Versions of black disagree too, and Debian has no
-# common one, so --check leaves the Python to the rules in tests/.flake8.
+# Versions of clang-format disagree, so this uses version 22. If that has another name than
+# clang-format-22, set CLANG_FORMAT to its path. The tools for Python are installed into build/python.
 set -euo pipefail
 
 top=$(realpath "$(dirname "${BASH_SOURCE[0]}")/..")
-mode=(-i)
+# shellcheck source=packaging/python.sh
+. "$top/packaging/python.sh"
+
+mode=(-i) python_mode=(--quiet)
 if [ "${1:-}" = --check ]; then
-    mode=(--dry-run --Werror --ferror-limit=1)
+    mode=(--dry-run --Werror --ferror-limit=1) python_mode=(--check)
     shift
 fi
 files=("$@")
@@ -33,12 +35,11 @@ done
 
 if [ ${#others[@]} -gt 0 ]; then
     printf '%s\0' "${others[@]}" \
-        | xargs -0 -n 100 -P "$(nproc)" "${CLANG_FORMAT:-clang-format-19}" "${mode[@]}"
+        | xargs -0 -n 100 -P "$(nproc)" "${CLANG_FORMAT:-clang-format-22}" "${mode[@]}"
 fi
 if [ ${#python[@]} -gt 0 ]; then
-    if [ "${mode[0]}" = -i ]; then
-        isort --quiet --settings-path "$top/tests" "${python[@]}"
-        black --quiet --config "$top/tests/pyproject.toml" "${python[@]}"
-    fi
-    flake8 --config "$top/tests/.flake8" "${python[@]}"
+    use_python "${python_linters[@]}"
+    python3 -m isort "${python_mode[@]}" --settings-path "$top/tests" "${python[@]}"
+    python3 -m black "${python_mode[@]}" --config "$top/tests/pyproject.toml" "${python[@]}"
+    python3 -m flake8 --config "$top/tests/.flake8" "${python[@]}"
 fi

@@ -27,6 +27,7 @@ done
 
 install_packages "${build_packages[@]}" "${fuzz_packages[@]}"
 install_quickjs
+use_python
 configure_and_build fuzz "${@/#/fuzz_}"
 
 duration=-max_total_time=$(((seconds + 1) / 2))

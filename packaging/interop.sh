@@ -7,7 +7,7 @@
 #
 # Builds the preset "release" unless MILLRACE names a program. Ends with "N passed, N failed", and exits
 # non-zero if a test fails. The servers are not started when they are installed, but Debian enables
-# some for the next boot, so prefer a container. bad_conditions needs root.
+# some for the next boot, so prefer a container. bad_conditions needs root. broker and fhir need Node.js.
 # jms_cluster, jms_outages and rabbitmq_pika also need micromamba, to fetch
 # RabbitMQ 4 from conda-forge. scale_out fetches Apache Kafka from Maven Central, and takes half an hour.
 set -euo pipefail
@@ -15,7 +15,7 @@ set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 . packaging/setup.sh
 
-mapfile -t known < <(grep -l '^# packages:' tests/interop/*.py | xargs basename -s .py)
+mapfile -t known < <(grep -lE '^# (packages|python):' tests/interop/*.py | xargs basename -s .py)
 [ $# -gt 0 ] || set -- "${known[@]}"
 scripts=()
 for name in "$@"; do
@@ -27,10 +27,8 @@ for name in "$@"; do
 done
 
 read -ra packages <<<"$(sed -n 's/^# packages://p' "${scripts[@]}" | xargs)"
-# Other builds of Node.js include npm, and conflict with Debian's package of it.
-if command -v npm >/dev/null; then
-    mapfile -t packages < <(printf '%s\n' "${packages[@]}" | grep -vx npm | grep .)
-fi
+read -ra modules <<<"$(sed -n 's/^# python://p' "${scripts[@]}" | xargs)"
+[[ " ${modules[*]} " != *" python-qpid-proton "* ]] || packages+=("${proton_packages[@]}")
 
 # Runs a command while Debian's packages start no services, unless the system has its own policy.
 without_services() (
@@ -42,9 +40,10 @@ without_services() (
     fi
     "$@"
 )
-if has_apt && [ -n "$(missing_of python3 "${packages[@]}")" ]; then
-    without_services install_packages python3 "${packages[@]}"
+if has_apt && [ -n "$(missing_of "${packages[@]}")" ]; then
+    without_services install_packages "${packages[@]}"
 fi
+use_python "${modules[@]}"
 
 # These conflict with packages that the same test needs.
 read -ra unpacked <<<"$(sed -n 's/^# unpacked://p' "${scripts[@]}" | xargs)"
@@ -67,7 +66,7 @@ passed=0 failed=0
 for script in "${scripts[@]}"; do
     say "$script"
     status=0 before=$failed
-    /usr/bin/python3 "$script" --millrace "$MILLRACE" | tee "$output" || status=$?
+    python3 "$script" --millrace "$MILLRACE" | tee "$output" || status=$?
     if [[ $(tail -n 1 "$output") =~ ^([0-9]+)\ passed,\ ([0-9]+)\ failed$ ]]; then
         passed=$((passed + BASH_REMATCH[1])) failed=$((failed + BASH_REMATCH[2]))
     else

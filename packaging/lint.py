@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Lints the files that were added after version 1.6.0, and fails on any finding.
 
@@ -23,6 +23,8 @@ import tempfile
 ROOT = pathlib.Path(__file__).resolve().parents[1]
 BASE = "86434bb72"
 SKIPPED = 77
+PYTHON = "build/python/bin/python"
+ESLINT = "build/eslint/node_modules/.bin/eslint"
 
 Command = list[str]
 
@@ -76,6 +78,9 @@ def unit_for(path: str, units: dict[str, Unit]) -> Unit:
 
 def tidy_commands(names: list[str], build: pathlib.Path, scratch: pathlib.Path) -> list[Command]:
     """Checks the new files of a unit together, because most of the time goes into Qt's headers."""
+    if not names:
+        return []
+
     units = compiled_sources(build)
     groups: dict[Unit, list[str]] = {}
     for name in sorted(names, key=lambda each: each.endswith(".cpp")):
@@ -87,7 +92,7 @@ def tidy_commands(names: list[str], build: pathlib.Path, scratch: pathlib.Path) 
         source.write_text("".join(f'#include "{ROOT / name}"\n' for name in members))
         commands.append(
             [
-                os.environ.get("CLANG_TIDY", "clang-tidy-19"),
+                os.environ.get("CLANG_TIDY", "clang-tidy-22"),
                 "--quiet",
                 f"--config-file={ROOT / '.clang-tidy'}",
                 f"--header-filter=/({'|'.join(map(re.escape, members))})$",
@@ -104,15 +109,14 @@ def lint_commands(names: list[str], build: pathlib.Path, scratch: pathlib.Path) 
         return [name for name in names if name.endswith(suffixes)]
 
     linters = [
-        # The default format needs a module that Debian's package only recommends.
         (
-            ["eslint", "--no-eslintrc", "-c", "packaging/eslintrc.json", "--format=unix"],
+            [ESLINT, "--config", "build/eslint/eslint.config.mjs", "--max-warnings=0"],
             ending(".js", ".mjs"),
         ),
         (["shellcheck", "--external-sources"], ending(".sh")),
-        (["flake8", "--config", "tests/.flake8"], ending(".py")),
+        ([PYTHON, "-m", "flake8", "--config", "tests/.flake8"], ending(".py")),
         (
-            ["mypy", "--strict", "--ignore-missing-imports", f"--cache-dir={scratch}"],
+            [PYTHON, "-m", "mypy", "--strict", "--ignore-missing-imports", f"--cache-dir={scratch}"],
             [name for name in ending(".py") if not name.startswith("tests/")],
         ),
     ]
@@ -120,12 +124,21 @@ def lint_commands(names: list[str], build: pathlib.Path, scratch: pathlib.Path) 
     return commands + tidy_commands(ending(".cpp", ".h"), build, scratch)
 
 
+def install_linters(commands: list[Command]) -> bool:
+    """Installs those from PyPI and npm that the commands need. An installer prints its own errors."""
+    installers = {
+        PYTHON: ["packaging/python.sh", "flake8", "mypy"],
+        ESLINT: ["packaging/eslint/install.sh"],
+    }
+    needed = installers.keys() & {command[0] for command in commands}
+    return all(subprocess.run(installers[name], cwd=ROOT).returncode == 0 for name in needed)
+
+
 def passes(command: Command) -> bool:
-    # Debian's eslint must find its modules even if Node.js is from elsewhere.
-    environment = os.environ | {"NODE_PATH": "/usr/share/nodejs:/usr/lib/nodejs"}
-    done = subprocess.run(command, cwd=ROOT, env=environment, capture_output=True, text=True)
+    done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True)
     if done.returncode != 0:
-        print(f"--- {command[0]}\n{done.stdout}{done.stderr}", flush=True)
+        name = command[2] if command[0] == PYTHON else os.path.basename(command[0])
+        print(f"--- {name}\n{done.stdout}{done.stderr}", flush=True)
     return done.returncode == 0
 
 
@@ -146,6 +159,8 @@ def main() -> int:
     names = options.files or added_files()
     with tempfile.TemporaryDirectory() as scratch:
         commands = lint_commands(names, options.build.resolve(), pathlib.Path(scratch))
+        if not install_linters(commands):
+            return 1
         with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
             failures = list(pool.map(passes, commands)).count(False)
     print(f"{len(names)} files, {len(commands)} runs of a linter, {failures} with findings")

@@ -22,6 +22,7 @@ prepare() {
     install_packages "${build_packages[@]}" "${ui_packages[@]}" "${test_packages[@]}" "${full_suite_packages[@]}" \
         "${speed_packages[@]}"
     install_quickjs
+    use_python "${python_peers[@]}"
 }
 
 build_optimized() {

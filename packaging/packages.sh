@@ -22,20 +22,20 @@ pdf_packages=(python3-munkres weasyprint python3-pikepdf)
 # Optional: lays out the map of channels.
 map_packages=(graphviz)
 # For the short test run. None of these is a service.
-test_packages=(python3 openssl git libh2-java libjackson2-databind-java libpdfbox2-java libhttpmime-java
+test_packages=(openssl git libh2-java libjackson2-databind-java libpdfbox2-java libhttpmime-java
     "${pdf_packages[@]}" "${map_packages[@]}")
 # For the other tests: servers and clients to test against, the formatters and the linters. The tests
-# start their own servers, and do not use Debian's default PostgreSQL cluster.
-full_suite_packages=(dcmtk iproute2 mount strace python3-aiosmtpd python3-hl7 python3-pil postgresql odbc-postgresql curl python3-zeep
-    python3-asyncssh openssh-client putty-tools tinyproxy-bin python3-pyftpdlib python3-openssl apache2-bin python3-qpid-proton
-    python3-authlib python3-flask poppler-utils unrtf clang-format-19 black flake8 isort
-    clang-tidy-19 eslint mypy shellcheck)
+# start their own servers, and do not use Debian's default PostgreSQL cluster. See also python.sh.
+full_suite_packages=(dcmtk iproute2 mount strace postgresql odbc-postgresql curl openssh-client putty-tools
+    tinyproxy-bin apache2-bin poppler-utils unrtf clang-format-22 clang-tidy-22 shellcheck)
+# pip compiles python-qpid-proton, which silently leaves out TLS if it does not find OpenSSL.
+proton_packages=(gcc libc6-dev libssl-dev pkg-config)
 # What the archive contains besides the libraries that the programs link, and the tools that make it.
 archive_packages=("${ui_packages[@]}" fonts-dejavu-core g++ libqt6sql6-psql libqt6sql6-sqlite librhino-java
     libsecret-1-0 libsmbclient-dev patchelf qt6-qpa-plugins tzdata xz-utils)
 # Only for the preset asan and packaging/fuzz.sh.
 sanitizer_packages=(clang-22 libclang-rt-22-dev llvm-22) # The last names the functions in stack traces.
-fuzz_packages=(python3 "${sanitizer_packages[@]}")
+fuzz_packages=("${sanitizer_packages[@]}")
 # Only for the soak test, which operates a window.
 soak_packages=(xvfb xdotool)
 # Optional: a compiler cache and a fast linker.

@@ -4,6 +4,8 @@
 
 # shellcheck source=packaging/packages.sh
 . "$(dirname "${BASH_SOURCE[0]}")/packages.sh"
+# shellcheck source=packaging/python.sh
+. "$(dirname "${BASH_SOURCE[0]}")/python.sh"
 
 # notice TITLE FILE: prints one section of a file of license notices.
 notice() { printf '\n==== %s ====\n\n' "$1" && cat "$2"; }

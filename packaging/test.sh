@@ -112,10 +112,12 @@ require_toolchain
 install_packages "${build_packages[@]}" "${ui_packages[@]}" "${test_packages[@]}" "${speed_packages[@]}"
 [ "$preset" != asan ] || install_packages "${sanitizer_packages[@]}"
 install_quickjs
+use_python
 configure "$preset"
 cmake --build "build/$preset" --target build.ninja # Brings the list of tests up to date.
 if needs_peers "$@"; then
     install_packages "${full_suite_packages[@]}"
+    use_python "${python_peers[@]}"
 fi
 needed=$(needed_targets "$@")
 mapfile -t targets < <(printf %s "$needed")

@@ -33,7 +33,7 @@ sources_of() {
 
 # prepare FOLDER UNITY: writes the compile commands, and the files that moc and others generate.
 prepare() {
-    install_packages "${build_packages[@]}" clang-tidy-19
+    install_packages "${build_packages[@]}" clang-tidy-22
     install_quickjs
     cmake --preset release -B "$1" -DCMAKE_UNITY_BUILD="$2" -DCMAKE_DISABLE_PRECOMPILE_HEADERS=ON \
         -DMILLRACE_TESTS=OFF >/dev/null
@@ -62,4 +62,4 @@ fi
 
 say "Checking ${#sources[@]} translation units"
 printf '%s\0' "${sources[@]}" \
-    | xargs -0 -n 1 -P "$(build_jobs)" "${CLANG_TIDY:-clang-tidy-19}" -p $tree --quiet
+    | xargs -0 -n 1 -P "$(build_jobs)" "${CLANG_TIDY:-clang-tidy-22}" -p $tree --quiet

@@ -3,13 +3,14 @@
 # They get millrace-server, which starts faster. A test that uses another program of the build
 # without an argument for it, such as millrace for a window, names it after NEEDS.
 
-# The peers in tests/interop are Debian's Python modules, which need Debian's Python.
-find_program(MILLRACE_SYSTEM_PYTHON python3 HINTS /usr/bin REQUIRED)
+# packaging/python.sh makes this environment. It need not exist until the tests run.
+set(MILLRACE_TEST_PYTHON "${PROJECT_SOURCE_DIR}/build/python/bin/python"
+    CACHE FILEPATH "The Python that runs the tests")
 
 # Adds a test that runs a script below tests/. Remaining arguments are passed to the script.
 function(add_script_test name label script)
     millrace_add_test(${name} LABEL ${label}
-        COMMAND "${MILLRACE_SYSTEM_PYTHON}" "${PROJECT_SOURCE_DIR}/tests/${script}"
+        COMMAND "${MILLRACE_TEST_PYTHON}" "${PROJECT_SOURCE_DIR}/tests/${script}"
             --millrace $<TARGET_FILE:millrace-server> ${ARGN})
 endfunction()
 
@@ -40,14 +41,14 @@ endforeach()
 
 # Together, these seeds have every source, transport, storage mode, answer and fault, and PostgreSQL.
 millrace_add_test(accounting LABEL e2e
-    COMMAND "${MILLRACE_SYSTEM_PYTHON}" -m tests.accounting --millrace $<TARGET_FILE:millrace-server>
+    COMMAND "${MILLRACE_TEST_PYTHON}" -m tests.accounting --millrace $<TARGET_FILE:millrace-server>
         --shim $<TARGET_FILE:disk_shim> --jobs 2
         --seeds 11,13,15,22-24,27,28,31 --nightly-seeds 1-32)
 millrace_add_test(accounting_of_repairs LABEL e2e
-    COMMAND "${MILLRACE_SYSTEM_PYTHON}" -m tests.accounting --millrace $<TARGET_FILE:millrace-server>
+    COMMAND "${MILLRACE_TEST_PYTHON}" -m tests.accounting --millrace $<TARGET_FILE:millrace-server>
         --shim $<TARGET_FILE:disk_shim> --repairs --seeds 2,7 --nightly-seeds 1-12)
 millrace_add_test(accounting_of_queues LABEL e2e
-    COMMAND "${MILLRACE_SYSTEM_PYTHON}" -m tests.accounting --millrace $<TARGET_FILE:millrace-server>
+    COMMAND "${MILLRACE_TEST_PYTHON}" -m tests.accounting --millrace $<TARGET_FILE:millrace-server>
         --shim $<TARGET_FILE:disk_shim> --queues --seeds 1,12 --nightly-seeds 1-24)
 set_tests_properties(accounting accounting_of_repairs accounting_of_queues
     PROPERTIES WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")

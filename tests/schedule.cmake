@@ -3,7 +3,7 @@
 
 # The label `short` is what packaging/test.sh runs by default. It has the tests with these labels,
 # without the slow ones and with the extra ones, so a new test of a module is part of it.
-# None of them may need a package of full_suite_packages in packaging/packages.sh.
+# None of them may need a package of full_suite_packages in packaging/packages.sh, or one from PyPI.
 set(MILLRACE_SHORT_LABELS "^(engine/|ui|app|rules|cases)")
 
 set(MILLRACE_SHORT_EXTRA_TESTS

@@ -1,8 +1,8 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: apache2-bin default-jre-headless libh2-java mariadb-client-core mariadb-server-core
-# packages: odbc-postgresql openssh-client openssl postgresql python3-asyncssh python3-openssl
-# packages: python3-pyftpdlib python3-qpid-proton samba
+# packages: odbc-postgresql openssh-client openssl postgresql samba
+# python: asyncssh bcrypt pyftpdlib pyopenssl python-qpid-proton
 """Resets, closes or freezes the connection of each client connector after each block.
 
 The attempt must end, Halt must return, the next attempt must succeed, and nothing may be SENT that

@@ -1,6 +1,7 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-# packages: default-jdk-headless maven nodejs npm python3-qpid-proton
+# packages: default-jdk-headless maven
+# python: python-qpid-proton
 """Tests the embedded broker with rhea and Apache Qpid JMS, which it fetches from npm and Maven Central.
 
 It runs `millrace serve`, or with --standalone 1, tests/broker_host from the same build folder.

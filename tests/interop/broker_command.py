@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-# packages: python3-qpid-proton
+# python: python-qpid-proton
 """Tests `millrace broker` and `serve --broker-port`, with Qpid Proton as the client."""
 import contextlib
 import json

@@ -1,6 +1,7 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-# packages: dcmtk iproute2 openssl python3-pil
+# packages: dcmtk iproute2 openssl
+# python: pillow
 """Tests the DICOM Listener and Sender against storescu, echoscu and storescp."""
 import base64
 import io

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-# packages: default-jdk-headless maven npm
+# packages: default-jdk-headless maven
 """Compares validate-fhir with HAPI's validator, on the examples of FHIR R4 and on mistakes in them.
 
 Only the verdicts are compared. HAPI's errors about things that validate-fhir does not claim to check

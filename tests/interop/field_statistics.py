@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-# packages: python3-hl7
+# python: hl7
 """Compares `millrace fields` with statistics computed with python-hl7."""
 import collections
 import json

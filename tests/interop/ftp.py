@@ -1,6 +1,7 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-# packages: python3-pyftpdlib python3-openssl openssl
+# packages: openssl
+# python: pyftpdlib pyopenssl
 """Tests the file connectors against pyftpdlib, with and without TLS."""
 import pathlib
 import sys

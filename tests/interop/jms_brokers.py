@@ -1,6 +1,7 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-# packages: maven openjdk-17-jre-headless openssl python3-qpid-proton rabbitmq-server
+# packages: maven openjdk-17-jre-headless openssl rabbitmq-server
+# python: python-qpid-proton
 """Tests the JMS Listener, the JMS Sender and the publisher against RabbitMQ and Artemis."""
 import concurrent.futures
 import json

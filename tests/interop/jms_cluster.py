@@ -1,6 +1,6 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-# packages: python3-qpid-proton
+# python: python-qpid-proton
 """Runs a receiver and three workers on a RabbitMQ cluster of three nodes, and kills the parts.
 
 RabbitMQ 4 needs micromamba on the PATH, or RABBITMQ4_PREFIX; see amqp_brokers.py.

@@ -1,6 +1,7 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-# packages: maven openjdk-17-jdk-headless python3-qpid-proton
+# packages: maven openjdk-17-jdk-headless
+# python: python-qpid-proton
 """Tests RabbitMQ 4's quorum queues and ActiveMQ Classic's topics while Millrace cannot store.
 
 RabbitMQ 4 needs micromamba on the PATH, or RABBITMQ4_PREFIX; see amqp_brokers.py.

@@ -1,6 +1,6 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-# packages: python3-qpid-proton
+# python: python-qpid-proton
 """Tests the JMS connectors and the publisher against a broker made of Qpid Proton that has the habits of other products.
 
 jms_outages.py has the products themselves.

@@ -1,6 +1,7 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-# packages: openssl python3-aiosmtpd
+# packages: openssl
+# python: aiosmtpd
 """Tests the SMTP Sender, alerts by email and mail from scripts against aiosmtpd."""
 import asyncio
 import base64

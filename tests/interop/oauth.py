@@ -1,6 +1,7 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-# packages: openssl python3-authlib python3-flask
+# packages: openssl
+# python: authlib flask
 """Tests OAuth in the HTTP Sender against Authlib. tests/e2e/security/privacy.py follows its secrets."""
 import base64
 import hashlib

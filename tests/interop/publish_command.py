@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-# packages: python3-qpid-proton
+# python: python-qpid-proton
 """Tests `millrace publish` and the publisher's other commands, with Qpid Proton as the recipient."""
 import contextlib
 import json

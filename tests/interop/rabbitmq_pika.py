@@ -1,6 +1,7 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-# packages: python3-pika python3-qpid-proton rabbitmq-server
+# packages: rabbitmq-server
+# python: pika python-qpid-proton
 """Exchanges text with pika, a client of AMQP 0-9-1, through RabbitMQ 3 and 4.
 
 RabbitMQ 4 needs micromamba on the PATH, or RABBITMQ4_PREFIX; see amqp_brokers.py.

@@ -1,10 +1,9 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-# packages: python3-venv python3-boto3
-"""Tests the file connectors against Moto, which is installed from PyPI into build/moto."""
+# python: boto3 flask flask-cors moto[s3]
+"""Tests the file connectors against Moto."""
 import os
 import pathlib
-import subprocess
 import sys
 
 import boto3
@@ -13,9 +12,8 @@ sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 import file_servers as files
 import whole_files as whole
-from harness import TESTS, expect, main, until
+from harness import expect, main, until
 
-ENVIRONMENT = TESTS.parent / "build" / "moto"
 # Moto accepts any signature, so botocore computes the right one for each request.
 SERVER = """
 import re, sys
@@ -57,7 +55,7 @@ class Moto(files.FileServer):
 
     def start(self):
         self.box.peer(
-            [ENVIRONMENT / "bin/python", "-c", SERVER, self.port, files.PASSWORD],
+            [sys.executable, "-c", SERVER, self.port, files.PASSWORD],
             self.port,
             env=os.environ | {"MOTO_S3_DEFAULT_MAX_KEYS": "2"},
         )  # Listings need several pages.
@@ -123,12 +121,6 @@ files.check_server(
     ],
 )
 if __name__ == "__main__":
-    if not (ENVIRONMENT / "bin/moto_server").exists():
-        subprocess.run([sys.executable, "-m", "venv", ENVIRONMENT], check=True)
-        subprocess.run(
-            [ENVIRONMENT / "bin/pip", "install", "-q", "moto[s3]==5.0.28", "flask", "flask-cors"],
-            check=True,
-        )
     for variable in [name for name in os.environ if name.startswith("AWS_")]:
         del os.environ[variable]
     os.environ |= {

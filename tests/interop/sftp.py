@@ -1,6 +1,7 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-# packages: python3-asyncssh openssh-client putty-tools
+# packages: openssh-client putty-tools
+# python: asyncssh bcrypt
 """Tests the file connectors against AsyncSSH, with a password."""
 import itertools
 import json

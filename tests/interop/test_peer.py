@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-# packages: curl python3-hl7
+# packages: curl
+# python: hl7
 """Tests test-send and test-listen with curl, python-hl7 and Python's HTTP server, and uses them to
 check the commands for queues, traces and events."""
 import base64

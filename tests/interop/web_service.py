@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# packages: python3-zeep openssl
+# packages: openssl
+# python: zeep
 """Tests the Web Service Listener with zeep, and the Sender with Python's HTTP and MIME modules."""
 import base64
 import email

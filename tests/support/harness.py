@@ -3,7 +3,8 @@
 
 A test script adds this folder to sys.path, marks functions that take a Sandbox with @check, and ends
 with sys.exit(main(__doc__)). A script in tests/interop also lists its Debian packages for
-packaging/interop.sh, in a comment line that starts with "packages:".
+packaging/interop.sh, in a comment line that starts with "packages:", and those of
+packaging/requirements.txt in one that starts with "python:".
 """
 import argparse
 import contextlib
