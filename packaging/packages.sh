@@ -24,12 +24,13 @@ map_packages=(graphviz)
 # For the short test run. None of these is a service.
 test_packages=(openssl git libh2-java libjackson2-databind-java libpdfbox2-java libhttpmime-java
     "${pdf_packages[@]}" "${map_packages[@]}")
+# pip compiles python-qpid-proton, which silently leaves out TLS if it does not find OpenSSL.
+proton_packages=(gcc libc6-dev libssl-dev pkg-config)
 # For the other tests: servers and clients to test against, the formatters and the linters. The tests
 # start their own servers, and do not use Debian's default PostgreSQL cluster. See also python.sh.
 full_suite_packages=(dcmtk iproute2 mount strace postgresql odbc-postgresql curl openssh-client putty-tools
-    tinyproxy-bin apache2-bin poppler-utils unrtf clang-format-22 clang-tidy-22 shellcheck)
-# pip compiles python-qpid-proton, which silently leaves out TLS if it does not find OpenSSL.
-proton_packages=(gcc libc6-dev libssl-dev pkg-config)
+    tinyproxy-bin apache2-bin poppler-utils unrtf clang-format-22 clang-tidy-22 shellcheck
+    "${proton_packages[@]}")
 # What the archive contains besides the libraries that the programs link, and the tools that make it.
 archive_packages=("${ui_packages[@]}" fonts-dejavu-core g++ libqt6sql6-psql libqt6sql6-sqlite librhino-java
     libsecret-1-0 libsmbclient-dev patchelf qt6-qpa-plugins tzdata xz-utils)
