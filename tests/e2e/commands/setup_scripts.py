@@ -153,5 +153,43 @@ def other_systems_use_an_engine_that_works(box):
     expect((code, output.splitlines()[-2:]), (0, ["no subordinate IDs", "docker"]))
 
 
+def copy_python_setup(box):
+    """Returns a new top folder with the files from which build/python is made."""
+    top = box.folder / "clone"
+    (top / "packaging").mkdir(parents=True)
+    for name in ".python-version", "packaging/python.sh", "packaging/requirements.txt":
+        shutil.copy(TESTS.parent / name, top / name)
+    return top
+
+
+@check
+def a_missing_python_is_named(box):
+    top = copy_python_setup(box)
+    (top / ".python-version").write_text("3.999\n")
+    code, output = System(box).run(f". {top}/packaging/python.sh; use_python")
+    assert code == 1 and "The tests need Python 3.999" in output, output
+
+
+@check
+def the_python_environment_is_made_again_only_for_other_requirements(box):
+    system, top = System(box), copy_python_setup(box)
+
+    def is_made(settings=""):
+        code, output = system.run(f". {top}/packaging/python.sh; {settings} use_python; type python3")
+        assert code == 0 and f"{top}/build/python/bin/python3" in output, output
+        return "Making" in output
+
+    expect([is_made(), is_made()], [True, False])
+
+    # As in the container, whose environment must stay as it is.
+    tools = (top / "build").rename(box.folder / "tools")
+    prepared = (tools / "python/installed.txt").read_text()
+    expect(is_made(f"MILLRACE_TOOLS={tools}"), False)
+    with (top / "packaging/requirements.txt").open("a") as file:
+        file.write("# Changed\n")
+    expect(is_made(f"MILLRACE_TOOLS={tools}"), True)
+    expect((tools / "python/installed.txt").read_text(), prepared)
+
+
 if __name__ == "__main__":
     sys.exit(main(__doc__) if shutil.which("apt-get") else 77)
