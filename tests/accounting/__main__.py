@@ -5,6 +5,7 @@ import collections
 import concurrent.futures
 import contextlib
 import functools
+import multiprocessing
 import os
 import pathlib
 import pprint
@@ -164,7 +165,9 @@ def main():
         elif needing_postgres:
             print(f"skipping the seeds {needing_postgres}: no PostgreSQL server is installed")
             seeds = [seed for seed in seeds if seed not in needing_postgres]
-        pool = stack.enter_context(concurrent.futures.ProcessPoolExecutor(options.jobs))
+        # The workers of a fork server do not import a package's __main__, which has run_seed().
+        fork = multiprocessing.get_context("fork")
+        pool = stack.enter_context(concurrent.futures.ProcessPoolExecutor(options.jobs, fork))
         for seed, findings in zip(seeds, pool.map(functools.partial(run_seed, options), seeds)):
             tally.add(not findings)
             print(

@@ -16,7 +16,9 @@ from harness import expect, main, until
 from scripted_peers import outcomes
 
 SERVER = """
-import os, pathlib, sys
+import multiprocessing, os, pathlib, sys
+# pyftpdlib makes locks on import. With a fork server, a killed process leaves those in /dev/shm.
+multiprocessing.set_start_method("fork")
 from pyftpdlib import handlers, servers
 port, password, certificate, *unsupported = sys.argv[1:]
 handler = handlers.TLS_FTPHandler if certificate else handlers.FTPHandler
