@@ -554,7 +554,7 @@ def editors_get_type_definitions(w):
 def a_folder_and_a_workspace_of_version_1_give_the_same_results(w):
     """See tests/e2e/data/README.md."""
     with tarfile.open(TESTS / "e2e/data/version_1_0.tar.xz") as archive:
-        archive.extractall(w.folder)
+        archive.extractall(w.folder, filter="fully_trusted")
     expected = ">abc mg"
     commit(w.repo)
     assert "1 passed, 0 failed" in run_tests(w, code=0)

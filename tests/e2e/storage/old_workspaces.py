@@ -31,7 +31,7 @@ from old_workspace import (
 
 def unpack(box, version):
     with tarfile.open(TESTS / f"e2e/data/version_{version}.tar.xz") as archive:
-        archive.extractall(box.folder / "fixture")
+        archive.extractall(box.folder / "fixture", filter="fully_trusted")
     return box.folder / "fixture"
 
 

@@ -28,7 +28,7 @@ def failures_of_a_paused_job_outlast_the_upgrade(box):
         return [each["messageId"] for each in found]
 
     with tarfile.open(TESTS / "e2e/data/version_1_1.tar.xz") as archive:
-        archive.extractall(box.folder)
+        archive.extractall(box.folder, filter="fully_trusted")
     peer = Peer(box, Http, reply(200))
     box.serve(box.channel("out", destination=http_sender(peer)))
     # These two are what version 1.1.0 has printed.
@@ -53,7 +53,7 @@ def failures_of_a_paused_job_outlast_the_upgrade(box):
 def serve_version_1_3(box, peer, sizes):
     """Replaces each channel by one that sends to `peer`. `sizes` are the numbers of destinations."""
     with tarfile.open(TESTS / "e2e/data/version_1_3.tar.xz") as archive:
-        archive.extractall(box.folder)
+        archive.extractall(box.folder, filter="fully_trusted")
 
     files = []
     for name, size in sizes.items():
