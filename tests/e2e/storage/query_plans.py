@@ -7,12 +7,11 @@
 The statements are those of a real run, and the plans are the databases' own. So a new statement or
 table is covered without a change here. Each run is repeated after ANALYZE of its few rows.
 """
-import contextlib
 import json
 import os
 import pathlib
 import re
-import sqlite3
+import subprocess
 import sys
 from unittest import mock
 
@@ -101,13 +100,27 @@ def expect_no_scans(statements, scans):
     assert not scans, "\n" + "\n".join(f"{how}: {sql}" for sql, how in scans.items())
 
 
-def scans_on_sqlite(database, sql):
+def ask_sqlite(file, statements):
+    """Returns the rows of each statement, from the SQLite library that the engine uses.
+
+    The tests' Python may bring another version, with another planner. Debian's uses the system's.
+    """
+    program = (
+        "import json, sqlite3, sys\n"
+        "database = sqlite3.connect(sys.argv[1], timeout=60)\n"
+        "print(json.dumps([database.execute(sql).fetchall() for sql in json.load(sys.stdin)]))\n"
+        "database.close()"
+    )
+    command = ["/usr/bin/python3", "-c", program, file]
+    return json.loads(subprocess.check_output(command, input=json.dumps(statements), text=True))
+
+
+def scans_on_sqlite(schema, sql, plan):
     """Returns the steps of a statement's plan that read all rows of a table that grows."""
-    schema = dict(database.execute("SELECT name, coalesce(sql, '') FROM sqlite_master"))
     aliases = {
         alias: name for name, alias in re.findall(r"(?=\b(\w+) (\w)\b)", sql) if name in schema
     }
-    steps = [row[3] for row in database.execute("EXPLAIN QUERY PLAN " + sql)]
+    steps = [row[3] for row in plan]
     for step in steps:
         found = re.match(r"(SCAN|SEARCH) (\w+)(?:.*INDEX (\w+))?", step)
         table = found and aliases.get(found[2], found[2])
@@ -134,17 +147,21 @@ def sqlite(box):
         if re.match("SELECT|INSERT|UPDATE|DELETE|WITH", sql)
     }
 
-    def connect():
-        return contextlib.closing(sqlite3.connect(box.data / "millrace.db", timeout=60))
+    database = box.data / "millrace.db"
 
     def find_scans():
-        with connect() as database:
-            return {k: s for k, sql in statements.items() for s in scans_on_sqlite(database, sql)}
+        questions = ["SELECT name, coalesce(sql, '') FROM sqlite_master"]
+        questions += ["EXPLAIN QUERY PLAN " + sql for sql in statements.values()]
+        schema, *plans = ask_sqlite(database, questions)
+        return {
+            key: scan
+            for (key, sql), plan in zip(statements.items(), plans, strict=True)
+            for scan in scans_on_sqlite(dict(schema), sql, plan)
+        }
 
     expect_no_scans(statements, find_scans())
     box.engine.stop()
-    with connect() as database:
-        database.execute("ANALYZE")
+    ask_sqlite(database, ["ANALYZE"])
     box.serve()
     poll(lambda: not find_scans(), pause=1)  # The engine discards the results of ANALYZE.
     expect_no_scans(statements, find_scans())
