@@ -10,6 +10,7 @@ import flask
 from authlib.integrations.flask_oauth2 import AuthorizationServer, ResourceProtector
 from authlib.oauth2 import rfc6749, rfc6750, rfc7523
 from harness import plugins
+from joserfc import jwk
 from werkzeug.serving import make_server
 
 os.environ["AUTHLIB_INSECURE_TRANSPORT"] = "1"
@@ -58,16 +59,29 @@ class Grant(rfc6749.ClientCredentialsGrant):
 class SmartAssertion(rfc7523.JWTBearerClientAssertion):
     """Adds the rules of SMART Backend Services. Keys are found by their ID and algorithm."""
 
+    ALGORITHMS = ["RS384", "ES384", "ES256"]
     used = set()
+
+    def __init__(self, token_url):
+        super().__init__(leeway=0)
+        self.token_url = token_url
+
+    def get_audiences(self):
+        return [self.token_url]
 
     def validate_jti(self, claims, jti):
         is_new = jti not in self.used
         self.used.add(jti)
         return is_new and claims["exp"] <= time.time() + 300
 
-    def resolve_client_public_key(self, client, headers):
-        assert headers["typ"] == "JWT"
-        return client.keys[headers["kid"], headers["alg"]]
+    def resolve_client_jwks(self, client):
+        def key_for(assertion):
+            headers = assertion.headers()
+            assert headers["typ"] == "JWT"
+            kind = "RSA" if headers["alg"].startswith("RS") else "EC"
+            return jwk.import_key(client.keys[headers["kid"], headers["alg"]], kind)
+
+        return key_for
 
 
 class OAuthServer:
