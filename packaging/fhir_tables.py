@@ -5,6 +5,7 @@
 The build reads the committed files, so run this only to update them. It fetches two packages with
 npm. engine/datatype/fhir/definitions.cpp and ui/common/hl7/hl7_codes.cpp describe the formats.
 """
+
 import json
 import pathlib
 import re

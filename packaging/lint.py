@@ -8,6 +8,7 @@ must have been built, because clang-tidy uses its precompiled headers and genera
 
 Exits with 77 if git lacks the history that tells which files are new.
 """
+
 import argparse
 import concurrent.futures
 import dataclasses
@@ -116,7 +117,14 @@ def lint_commands(names: list[str], build: pathlib.Path, scratch: pathlib.Path) 
         (["shellcheck", "--external-sources"], ending(".sh")),
         ([PYTHON, "-m", "flake8", "--config", "tests/.flake8"], ending(".py")),
         (
-            [PYTHON, "-m", "mypy", "--strict", "--ignore-missing-imports", f"--cache-dir={scratch}"],
+            [
+                PYTHON,
+                "-m",
+                "mypy",
+                "--strict",
+                "--ignore-missing-imports",
+                f"--cache-dir={scratch}",
+            ],
             [name for name in ending(".py") if not name.startswith("tests/")],
         ),
     ]

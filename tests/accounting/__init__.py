@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The accounting test; see README.md. Importing it makes tests/support importable."""
+
 import pathlib
 import sys
 

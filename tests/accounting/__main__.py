@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks that senders, peers and Millrace agree on what became of each message; see tests/accounting/README.md."""
+
 import argparse
 import collections
 import concurrent.futures

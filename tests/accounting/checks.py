@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Compares the records with the model and with each other. Each check yields (Rule, text) for a violation."""
+
 import collections
 import itertools
 import os

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Translates a scenario into channel files and AS4 settings."""
+
 import copy
 import json
 import xml.etree.ElementTree as ET

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Starts and ends the fault of a round."""
+
 import concurrent.futures
 import dataclasses
 import threading

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Turns a seed into a Scenario."""
+
 import itertools
 import random
 

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What should become of each message. This depends only on the scenario, never on the engine."""
+
 import re
 from dataclasses import dataclass
 from enum import Enum

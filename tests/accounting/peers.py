@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The systems around the engine: senders, and receivers that record every byte."""
+
 import collections
 import contextlib
 import http.client

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The scenarios of --queues: one queue that gives up and backs off, judged by its receiver's record."""
+
 import collections
 import itertools
 import json

@@ -3,6 +3,7 @@
 
 Each check yields (Rule, message ID or None, text) for a violation.
 """
+
 import collections
 import json
 

@@ -7,6 +7,7 @@ replaced.
 
 Of the engine's records, this uses only a message's Raw, statuses, sender and original.
 """
+
 from __future__ import annotations
 
 import re

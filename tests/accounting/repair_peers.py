@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Receivers that misbehave in all the ways that make a repair unsafe, and record what they accept."""
+
 import collections
 import contextlib
 import re

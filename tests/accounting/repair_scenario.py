@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What a seed stands for with --repairs: channels whose scripts record each of their runs in a file."""
+
 import collections
 import json
 import random

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Plays a sender and an operator who repairs failures, and tells the Oracle what they have done."""
+
 import collections
 import dataclasses
 import json

@@ -4,6 +4,7 @@
 The source splits a CSV file with a header. For each message, a script reads a report from a file,
 and deletes that file.
 """
+
 import json
 import random
 import xml.etree.ElementTree as ET

@@ -3,6 +3,7 @@
 
 A *place* is a destination's number and a message ID.
 """
+
 import collections
 import functools
 import json

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What a seed stands for: a tree of channels, and rounds of messages with their faults."""
+
 from __future__ import annotations
 
 import re

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Plays a scenario and collects the findings."""
+
 import concurrent.futures
 import time
 

@@ -5,6 +5,7 @@ Nothing here predicts content. A difference is allowed only while the oracle has
 fact that a plan has named, or a fault that is still there. A *place* is a connector's number and a
 message ID. Each check yields (Rule, message ID or None, text) for a violation.
 """
+
 import collections
 from dataclasses import dataclass, field
 

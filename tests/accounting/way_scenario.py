@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What a seed stands for with --repairs ways: one channel whose stages depend on each other."""
+
 import collections
 import json
 import random

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Runs a channel without faults, and again with faults and an operator who chooses how to repair."""
+
 import copy
 import json
 import random

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A scenario's engine and peers, and what the engine reports."""
+
 import base64
 import contextlib
 import datetime

@@ -6,6 +6,7 @@ Each must stay under 150 MB, and the transfer may take three times as long as th
 hashes and encrypts the file, curl copies it over HTTP, and openssl decrypts and hashes it. Millrace
 syncs what it writes. The baseline is printed both ways, but the one without syncs counts.
 """
+
 import os
 import pathlib
 import subprocess

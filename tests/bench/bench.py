@@ -25,6 +25,7 @@ The run fails if an ACK is not AA or the output does not have the expected size 
 on_postgres.py moves only --millrace to PostgreSQL, and --sync-share does not disable that server's syncs.
 Needs only the standard library and a C compiler.
 """
+
 import argparse
 import contextlib
 import json

@@ -4,6 +4,7 @@
 
 bench_chart.py RESULTS.json CHART.svg [--title TEXT] [--baseline-name TEXT]
 """
+
 import argparse
 import html
 import json

@@ -12,6 +12,7 @@ fhir   The lab results become a FHIR bundle.
 The size is what the pages in use of the SQLite database grow by, so it includes statuses, custom
 metadata, indexes and word lists. Each workload runs without and with encrypted content.
 """
+
 import contextlib
 import datetime
 import pathlib

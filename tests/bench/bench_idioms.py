@@ -16,6 +16,7 @@ also fill a global map. It fails above twice the time of a plain step, or above 
 --rhino  Also runs the idioms on Debian's Rhino, interpreted as in OIE. Those that need OIE's API are left out.
 --oie    Also runs them in an Open Integration Engine on this machine (see bench_oie.py).
 """
+
 import argparse
 import contextlib
 import json

@@ -11,6 +11,7 @@ snapshot  What a message costs PostgreSQL while a snapshot is open, as during pg
 
 The programs take turns at each size. Compare only within one run.
 """
+
 import argparse
 import contextlib
 import os

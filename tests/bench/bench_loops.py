@@ -4,6 +4,7 @@
 
 Each figure is the best of five runs. Fails if the longer loop costs more than 15 times the shorter.
 """
+
 import pathlib
 import re
 import sys

@@ -7,6 +7,7 @@
 
 The second form compares the throughput with that many stored messages to that of an empty store.
 """
+
 import argparse
 import contextlib
 import pathlib

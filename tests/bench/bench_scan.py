@@ -8,6 +8,7 @@ The baseline stores the messages, of which 2% have a document, and both versions
 They must find the same messages in the same order. Then the workload relay of bench_site.py runs
 while another process searches. --keep saves the stored messages for the next run.
 """
+
 import argparse
 import concurrent.futures
 import contextlib

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Fills a workspace with an earlier version, and compares the CPU time of finding a patient,
 and of making the word lists."""
+
 import argparse
 import base64
 import concurrent.futures

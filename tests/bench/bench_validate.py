@@ -4,6 +4,7 @@
 
 With --baseline, runs that program too, and fails unless this one needs at most a quarter of its time.
 """
+
 import argparse
 import pathlib
 import resource

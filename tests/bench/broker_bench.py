@@ -6,6 +6,7 @@ It runs tests/broker_host and tests/broker_load from the build folder of --millr
 release build on an idle machine. Every broker confirms a message only after it has synced it. See
 amqp_brokers.py for the packages that the others need.
 """
+
 import pathlib
 import statistics
 import subprocess

@@ -4,6 +4,7 @@
 
 The server is AsyncSSH, behind a relay on loopback that delays each direction by half of --latency.
 """
+
 import asyncio
 import pathlib
 import sys

@@ -4,6 +4,7 @@
 
 seeds.py NAME FOLDER
 """
+
 import ast
 import base64
 import gzip

@@ -5,6 +5,7 @@
 
 They are fetched from Maven Central and crates.io. asx-rs needs a `cargo` with Rust 1.88 or later.
 """
+
 import email
 import functools
 import hashlib

@@ -6,6 +6,7 @@
 The test programs must have been built next to the program: run packaging/test.sh first.
 Set TESTS to a regular expression to select some.
 """
+
 import os
 import pathlib
 import re

@@ -8,6 +8,7 @@
 Each pair of a server and a condition gets namespaces of its own, so this needs root. Contents are
 compared by checksum. The result is a table.
 """
+
 import argparse
 import os
 import pathlib

@@ -11,6 +11,7 @@ the peer lacks. The fault "halt" freezes a connector that has a long timeout, an
 --points N tries only N cases of each connector. Otherwise the time is checked too, which needs an
 idle machine: an attempt may take two seconds more than the timeout, and only one may fail.
 """
+
 import itertools
 import multiprocessing
 import os

@@ -6,6 +6,7 @@
 
 It runs `millrace serve`, or with --standalone 1, tests/broker_host from the same build folder.
 """
+
 import os
 import pathlib
 import subprocess

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # python: python-qpid-proton
 """Tests `millrace broker` and `serve --broker-port`, with Qpid Proton as the client."""
+
 import contextlib
 import json
 import pathlib

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: golang-go ca-certificates
 """Runs the integration tests of Azure/go-amqp, from the Go module proxy, against the embedded broker."""
+
 import json
 import os
 import pathlib

@@ -4,6 +4,7 @@
 
 It runs tests/broker_host from the build folder of --millrace.
 """
+
 import collections
 import contextlib
 import pathlib
@@ -524,9 +525,9 @@ def kill_after_each_step(box):
 @check
 def random_kills(box):
     """The producer repeats what was not confirmed, and the consumer checks every delivery."""
-    confirmed = (
-        seen
-    ) = 0  # The numbers below these are confirmed to the producer, and have been received.
+    confirmed = seen = (
+        0  # The numbers below these are confirmed to the producer, and have been received.
+    )
     finished = set()
     for remaining in range(box.options.kills, -1, -1):
         broker = BrokerHost(box)

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: curl openssl
 """Tests the HTTP Listener with curl, and with requests that no real client would send."""
+
 import gzip
 import hashlib
 import http.server

@@ -3,6 +3,7 @@
 # packages: dcmtk iproute2 openssl
 # python: pillow
 """Tests the DICOM Listener and Sender against storescu, echoscu and storescp."""
+
 import base64
 import io
 import json

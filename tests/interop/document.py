@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: poppler-utils python3-pikepdf unrtf weasyprint
 """Reads the Document Writer's output with Poppler and UnRTF."""
+
 import base64
 import itertools
 import os

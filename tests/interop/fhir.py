@@ -6,6 +6,7 @@
 Only the verdicts are compared. HAPI's errors about things that validate-fhir does not claim to check
 are left out; OUT_OF_SCOPE lists them.
 """
+
 import copy
 import json
 import pathlib

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # python: hl7
 """Compares `millrace fields` with statistics computed with python-hl7."""
+
 import collections
 import json
 import pathlib

@@ -3,6 +3,7 @@
 # packages: openssl
 # python: pyftpdlib pyopenssl
 """Tests the file connectors against pyftpdlib, with and without TLS."""
+
 import pathlib
 import sys
 from concurrent.futures import ThreadPoolExecutor

@@ -12,6 +12,7 @@ seeded values from the java_tables_*.py files. Each call has one of these outcom
 
 A class passes if it has only the first two.
 """
+
 import argparse
 import collections
 import contextlib

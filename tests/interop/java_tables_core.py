@@ -8,6 +8,7 @@ Every table file defines these, with JavaScript expressions as the values:
   OVERRIDES  replacements for VALUES, by "package.Class" or "package.Class.method"
   EXCLUDED   regular expressions for the start of "package.Class.method(types)"
 """
+
 import json
 
 

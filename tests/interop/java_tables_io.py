@@ -3,6 +3,7 @@
 
 See java_tables_core.py for the form of the tables.
 """
+
 import java_tables_core as core
 from java_tables_core import BYTES, CHARSETS, TEXTS, each, split, texts
 

@@ -3,6 +3,7 @@
 
 See java_tables_core.py for the form of the tables.
 """
+
 from java_tables_core import each, split, texts
 
 ZONES = split(

@@ -8,6 +8,7 @@ Every value passes through a script, a Database Reader with its post-process SQL
 Writer. Rhino makes the same calls on the real driver. data/jdbc_differences.txt lists the results
 that are meant to differ.
 """
+
 import fnmatch
 import json
 import os

@@ -3,6 +3,7 @@
 # packages: maven openjdk-17-jre-headless openssl rabbitmq-server
 # python: python-qpid-proton
 """Tests the JMS Listener, the JMS Sender and the publisher against RabbitMQ and Artemis."""
+
 import concurrent.futures
 import json
 import pathlib

@@ -5,6 +5,7 @@
 
 RabbitMQ 4 needs micromamba on the PATH, or RABBITMQ4_PREFIX; see amqp_brokers.py.
 """
+
 import collections
 import concurrent.futures
 import contextlib

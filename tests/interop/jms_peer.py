@@ -5,6 +5,7 @@
 
 jms_outages.py has the products themselves.
 """
+
 import json
 import pathlib
 import sys

@@ -3,6 +3,7 @@
 # packages: openssl
 # python: aiosmtpd
 """Tests the SMTP Sender, alerts by email and mail from scripts against aiosmtpd."""
+
 import asyncio
 import base64
 import email

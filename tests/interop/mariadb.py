@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: mariadb-server-core mariadb-client-core openssl
 """Tests the Database Reader and Writer on MariaDB."""
+
 import os
 import pathlib
 import sys

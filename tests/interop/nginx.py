@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: nginx curl openssl
 """Tests the HTTP Sender against nginx, and the HTTP Listener behind it."""
+
 import json
 import pathlib
 import subprocess

@@ -3,6 +3,7 @@
 # packages: openssl
 # python: authlib flask
 """Tests OAuth in the HTTP Sender against Authlib. tests/e2e/security/privacy.py follows its secrets."""
+
 import base64
 import hashlib
 import json

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: openssh-server
 """Tests the file connectors against OpenSSH, with an encrypted key. Try --megabytes 1024."""
+
 import getpass
 import os
 import pathlib
@@ -31,8 +32,7 @@ class OpenSsh(files.SshServer):
         if os.getuid() == 0:
             os.makedirs("/run/sshd", 0o755, exist_ok=True)
         folder = self.box.folder
-        (folder / "sshd_config").write_text(
-            f"""
+        (folder / "sshd_config").write_text(f"""
             ListenAddress {self.host}
             HostKey {folder}/host
             AuthorizedKeysFile {folder}/user.pub
@@ -40,8 +40,7 @@ class OpenSsh(files.SshServer):
             StrictModes no
             PidFile none
             Subsystem sftp internal-sftp
-            """
-        )
+            """)
         command = [program("sshd"), "-De", "-f", folder / "sshd_config"]
         lenient = [*command, "-oPerSourcePenalties=no"]  # Since 9.8, failed logins block a client.
         is_recent = subprocess.run([*lenient, "-t"], capture_output=True).returncode == 0

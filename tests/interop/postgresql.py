@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: postgresql odbc-postgresql openssl
 """Tests the Database Reader and Writer on PostgreSQL, directly and through ODBC."""
+
 import os
 import pathlib
 import sys

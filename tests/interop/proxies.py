@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: openssl tinyproxy-bin
 """Tests the HTTP Sender with tinyproxy, and that the environment does not choose its proxy."""
+
 import http.server
 import os
 import pathlib

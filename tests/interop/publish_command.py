@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # python: python-qpid-proton
 """Tests `millrace publish` and the publisher's other commands, with Qpid Proton as the recipient."""
+
 import contextlib
 import json
 import pathlib

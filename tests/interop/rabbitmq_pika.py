@@ -6,6 +6,7 @@
 
 RabbitMQ 4 needs micromamba on the PATH, or RABBITMQ4_PREFIX; see amqp_brokers.py.
 """
+
 import base64
 import gzip
 import pathlib

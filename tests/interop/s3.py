@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # python: boto3 flask flask-cors moto[s3]
 """Tests the file connectors against Moto."""
+
 import os
 import pathlib
 import sys

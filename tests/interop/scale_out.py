@@ -7,6 +7,7 @@ checks the Kafka connectors against Java's client.
 --away is how many seconds the final receiver stays away. The default exceeds the five minutes after
 which Kafka's clients usually give up their partitions.
 """
+
 import collections
 import concurrent.futures
 import contextlib

@@ -3,6 +3,7 @@
 # packages: openssh-client putty-tools
 # python: asyncssh bcrypt
 """Tests the file connectors against AsyncSSH, with a password."""
+
 import itertools
 import json
 import pathlib

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: samba smbclient
 """Tests the file connectors against Samba."""
+
 import getpass
 import pathlib
 import subprocess
@@ -36,8 +37,7 @@ class Samba(files.FileServer):
                     "ncalrpc dir",
                 )
             )
-            config.write_text(
-                f"""[global]
+            config.write_text(f"""[global]
                 {folders}
                 log file = {state}/log
                 smb ports = {self.port}
@@ -48,8 +48,7 @@ class Samba(files.FileServer):
                 [share]
                 path = {self.root}
                 read only = no
-                """
-            )
+                """)
             subprocess.run(
                 ["pdbedit", "-s", config, "-a", "-t", "-u", getpass.getuser()],
                 check=True,

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: openssl
 """Tests TLS, the certificate store and the TCP connectors against openssl and Python's ssl module."""
+
 import contextlib
 import json
 import pathlib

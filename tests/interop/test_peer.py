@@ -4,6 +4,7 @@
 # python: hl7
 """Tests test-send and test-listen with curl, python-hl7 and Python's HTTP server, and uses them to
 check the commands for queues, traces and events."""
+
 import base64
 import csv
 import http.server

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: openssl
 """Tests the settings of OIE's TLS Manager plugin, with CRLs and OCSP responses from openssl."""
+
 import http.client
 import http.server
 import json

@@ -2,6 +2,7 @@
 # packages: openssl
 # python: zeep
 """Tests the Web Service Listener with zeep, and the Sender with Python's HTTP and MIME modules."""
+
 import base64
 import email
 import http.server

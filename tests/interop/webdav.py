@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: apache2-bin openssl
 """Tests the file connectors against Apache's mod_dav, over HTTPS."""
+
 import base64
 import hashlib
 import os
@@ -46,8 +47,7 @@ class Apache(files.FileServer):
                 "authz_user",
             )
         )
-        (folder / "apache.conf").write_text(
-            f"""{modules}
+        (folder / "apache.conf").write_text(f"""{modules}
             ServerName localhost
             Listen {self.host}
             User nobody
@@ -66,8 +66,7 @@ class Apache(files.FileServer):
                 AuthUserFile users
                 Require valid-user
             </Location>
-            """
-        )
+            """)
         return self.box.peer(["apache2", "-X", "-d", folder, "-f", "apache.conf"], self.port)
 
 

@@ -5,6 +5,7 @@
 The program --millrace runs inside the folder --root, as an ordinary user. Its peers and displays run
 outside, so that the system needs no packages for them. A check's name begins with what it needs.
 """
+
 import base64
 import json
 import os

@@ -5,6 +5,7 @@
 No container engine takes part. umoci unpacks the image into --folder, and each container is that
 root, read-only, in new mount and process namespaces, with the image's user, environment and command.
 """
+
 import json
 import os
 import pathlib

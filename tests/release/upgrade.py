@@ -5,6 +5,7 @@
 The earlier version fills the workspace while every receiver is down, and is then stopped or killed.
 packaging/check_packages.sh runs this with the programs of the packages.
 """
+
 import argparse
 import contextlib
 import os

@@ -3,6 +3,7 @@
 """Has the earlier program --millrace fill a workspace, and packs it as a fixture for
 tests/e2e/storage/old_workspaces.py. See tests/e2e/data/README.md.
 """
+
 import argparse
 import contextlib
 import os

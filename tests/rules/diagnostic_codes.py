@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks that the table of warnings and problems agrees with the code, the tests and the list in
 docs/reference/warnings.md. With --update, rewrites that list first."""
+
 import argparse
 import json
 import pathlib

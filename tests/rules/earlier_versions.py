@@ -4,6 +4,7 @@
 
 The live code knows one version, and a migration converts the rest. See docs/internals/formats.md.
 """
+
 import pathlib
 import re
 import sys

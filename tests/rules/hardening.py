@@ -6,6 +6,7 @@ hardening.py FILE...
 
 A program calls the checking functions if any one of its parts does. So name the libraries too.
 """
+
 import re
 import subprocess
 import sys

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The soak test; see README.md. Importing it makes tests/support and tests/bench importable."""
+
 import pathlib
 import sys
 

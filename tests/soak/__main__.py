@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Runs twelve channels and a window for a long time. See tests/soak/README.md."""
+
 import argparse
 import csv
 import functools

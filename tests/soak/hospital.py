@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The twelve channels and their peers."""
+
 import xml.etree.ElementTree as ET
 
 from as4_partner import Partner

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Senders and receivers, and the comparison of their records. Nothing here asks the engine."""
+
 import collections
 import json
 import re

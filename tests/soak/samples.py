@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The sampled figures: how they are taken, judged and drawn."""
+
 import contextlib
 import os
 import pathlib

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The attached window, and its user."""
+
 import itertools
 import os
 import subprocess

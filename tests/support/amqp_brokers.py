@@ -5,6 +5,7 @@ RabbitMq needs the package rabbitmq-server, or RABBITMQ_SERVER set to the start 
 version. RabbitMq4 uses the conda environment in RABBITMQ4_PREFIX, or creates one with micromamba.
 Artemis and ActiveMqClassic need Java and Maven. All need python-qpid-proton.
 """
+
 import json
 import os
 import pathlib

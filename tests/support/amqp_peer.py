@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """An AMQP client made of Qpid Proton's protocol engine, which reads and writes only when asked to,
 and a way to run the embedded broker by itself."""
+
 import collections
 import itertools
 import pathlib

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Turns a Sandbox into an AS4 partner that sends the files of one folder and receives into another."""
+
 import functools
 import hashlib
 import json

@@ -4,6 +4,7 @@
 Each reports its traffic in a normalized form that omits implementation choices such as MIME
 boundaries, transfer encodings and header order. See tests/cases/README.md.
 """
+
 import base64
 import contextlib
 import email

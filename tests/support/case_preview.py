@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Compares the preview of a golden case with the messages that its deployed channel stored."""
+
 import json
 import subprocess
 import xml.etree.ElementTree as ET

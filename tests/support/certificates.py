@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Makes certificates for tests with the openssl program, and the connector settings that use them."""
+
 import os
 import ssl
 import subprocess

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The checks that the Database Reader and Writer must pass on every kind of database."""
+
 import contextlib
 import json
 import os
@@ -161,12 +162,9 @@ def serves_scripts(box, db):
     select = (
         f"{connect} try {{ return db.executeCachedQuery('{UNREAD}'); }} finally {{ db.close(); }}"
     )
-    update = (
-        connect
-        + """db.setAutoCommit(false); db.executeUpdate('DELETE FROM t'); db.rollback();
+    update = connect + """db.setAutoCommit(false); db.executeUpdate('DELETE FROM t'); db.rollback();
         for each (var row in results.toArray()) db.executeUpdate('UPDATE t SET done = ? WHERE id = ?', [1, row.get('ID')]);
         db.commit(); db.executeUpdate('DELETE FROM t'); db.close();"""
-    )
     box.serve(
         box.channel(
             "c",

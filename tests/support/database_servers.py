@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Database servers that last as long as a Sandbox."""
+
 import functools
 import getpass
 import os

@@ -4,6 +4,7 @@
 They use the standard ports and folders, so call isolate() first, as root and in new namespaces for
 mounts, the network and processes. `environment` is that of the server.
 """
+
 import hashlib
 import mailbox
 import os

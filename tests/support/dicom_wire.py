@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Builds and reads DICOM PDUs, for the traffic that DCMTK's tools cannot produce."""
+
 import struct
 
 IMPLICIT, CAPTURE, COMMITMENT = (

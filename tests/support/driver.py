@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Shared helpers for the end-to-end tests: the engine process, ports and an MLLP client."""
+
 import json
 import os
 import pathlib

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Receivers that come and go."""
+
 import collections
 import contextlib
 import http.client

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A TCP proxy on loopback that breaks one connection at a chosen point."""
+
 import contextlib
 import re
 import select

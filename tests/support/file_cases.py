@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Channels of one step and one File Writer, for tests that judge the written bytes."""
+
 import dataclasses
 import pathlib
 import xml.etree.ElementTree as ET

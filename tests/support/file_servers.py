@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What the File Reader and File Writer must do with every kind of file server."""
+
 import json
 import os
 import pathlib
@@ -446,6 +447,6 @@ COMMON = [
 def check_server(kind, scenarios):
     """Registers each scenario as a check with a new server of the class `kind`."""
     for scenario in scenarios:
-        check(
-            lambda box, run=scenario: run(box, kind(box))
-        ).__name__ = f"{kind.__name__}.{scenario.__name__}"
+        check(lambda box, run=scenario: run(box, kind(box))).__name__ = (
+            f"{kind.__name__}.{scenario.__name__}"
+        )

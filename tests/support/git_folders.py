@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Runs git, and builds a small project for the tests of linked folders."""
+
 import copy
 import json
 import os

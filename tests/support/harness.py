@@ -6,6 +6,7 @@ with sys.exit(main(__doc__)). A script in tests/interop also lists its Debian pa
 packaging/interop.sh, in a comment line that starts with "packages:", and those of
 packaging/requirements.txt in one that starts with "python:".
 """
+
 import argparse
 import contextlib
 import json

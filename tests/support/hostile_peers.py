@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Channels under attack, the attacks, and a channel beside them that must not notice."""
+
 import collections
 import concurrent.futures
 import contextlib

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The channels of the benchmark `hub`, and the peers that they send to."""
+
 import socket
 import threading
 

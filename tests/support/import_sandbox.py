@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A sandbox and XML builders for the tests of imports."""
+
 import json
 
 from driver import TESTS

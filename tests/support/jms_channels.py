@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Sets up and inspects channels whose JMS connectors use a broker of amqp_brokers.py."""
+
 from amqp_brokers import PASSWORD, USER
 
 

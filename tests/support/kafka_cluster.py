@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Runs Apache Kafka on loopback, with its data in a Sandbox. Needs a JDK and Maven."""
+
 import base64
 import os
 import subprocess
@@ -74,9 +75,9 @@ class Node:
             }
         settings["advertised.listeners"] = listeners
         settings["listeners"] = f"{listeners},CONTROLLER://127.0.0.1:{self.controller_port}"
-        settings[
-            "listener.security.protocol.map"
-        ] = "CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT,SSL:SSL,SASL_SSL:SASL_SSL"
+        settings["listener.security.protocol.map"] = (
+            "CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT,SSL:SSL,SASL_SSL:SASL_SSL"
+        )
         self.file.write_text("".join(f"{name}={value}\n" for name, value in settings.items()))
         scram = f"SCRAM-SHA-256=[name={USER},password={PASSWORD}]"
         storage = "kafka.tools.StorageTool", "format", "-t", self.cluster.id, "-c", self.file

@@ -5,6 +5,7 @@ The channel `hub` routes its messages to `feed1`, and `relay0` stands alone. The
 processes a few thousand messages, whose rows are then copied. So the store has what that version
 really writes, and a million messages take minutes.
 """
+
 import contextlib
 import itertools
 import random

@@ -4,6 +4,7 @@
 writer() and reader() return a connector for Sandbox.channel(). `lane` is a name that keeps the
 data of several apart, and `seconds` the timeout. A message is known by its number.
 """
+
 import base64
 import ctypes
 import os

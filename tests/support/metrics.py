@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Parses the engine's metrics."""
+
 import json
 import re
 

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Sends a steady load over MLLP, and reads back what was stored."""
+
 import collections
 import json
 import subprocess

@@ -5,6 +5,7 @@ A receiver keeps its own record of the marks, such as "M2M", in what it has acce
 If `refuses`, it refuses the mark REFUSED. If `can_be_silent`, it drops the connection at the first
 message with the mark UNANSWERED.
 """
+
 import base64
 import ctypes
 import ctypes.util

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """An authorization server and a protected resource, both made of Authlib and Flask."""
+
 import logging
 import os
 import threading

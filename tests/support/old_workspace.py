@@ -4,6 +4,7 @@
 A fixture has no port and no path of the machine that made it. Its channels use a Windows folder,
 which the setting pathMappings maps, and its AS4 profile is imported again with the partner's URL.
 """
+
 import contextlib
 
 from amqp_peer import Client

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Looks at a sandbox's own files, and at the ports of its engine, as another local account."""
+
 import contextlib
 import encodings.idna  # noqa: F401 (sockets would load it after setuid(), which may forbid that)
 import multiprocessing

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A TCP address of a private PostgreSQL server, at which a test can inject network faults."""
+
 import contextlib
 import ctypes
 import socket

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Runs a private PostgreSQL server."""
+
 import os
 import pathlib
 import shutil

@@ -3,6 +3,7 @@
 
 The channel queues each message for a File Writer, whose folder is blocked until the test opens it.
 """
+
 import contextlib
 import os
 import sqlite3
@@ -54,9 +55,9 @@ class QueueSandbox(Sandbox):
             configure(channel.find("sourceConnector"), "Channel Reader", "VmReceiver", {})
         for elements in channel.iter("elements"):
             elements.clear()
-        channel.find(
-            "preprocessingScript"
-        ).text = "$c('mrn', /PID\\|1\\|\\|(\\d+)/.exec(message)[1]); return message;"
+        channel.find("preprocessingScript").text = (
+            "$c('mrn', /PID\\|1\\|\\|(\\d+)/.exec(message)[1]); return message;"
+        )
         for parent, text in [
             ("properties", f"<{option}>true</{option}>")
             for option in (*encrypted, "storeAttachments")

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Builds a channel with a destination for each of many small scripts, so that one command tries all."""
+
 import copy
 import re
 import xml.etree.ElementTree as ET

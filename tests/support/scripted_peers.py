@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Peers that give a prepared answer, destinations that send to them, and the resulting statuses."""
+
 import http.client
 import socketserver
 import threading

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Messages and searches that the tests in tests/e2e/search share."""
+
 import csv
 import io
 

@@ -4,6 +4,7 @@
 Each message also names other people of the list, as relatives, doctors or letters of a document.
 Only its `about` says whose message it is.
 """
+
 import base64
 import dataclasses
 import datetime

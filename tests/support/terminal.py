@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Runs commands on a pseudo-terminal of 80 columns."""
+
 import contextlib
 import fcntl
 import os

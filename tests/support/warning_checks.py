@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Channels, peers and queries for the tests of warnings and problems."""
+
 import http.client
 import socketserver
 import threading

@@ -3,6 +3,7 @@
 
 They take a FileServer. A server's wrong clock is imitated by setting the times of its files.
 """
+
 import os
 import time
 

@@ -14,6 +14,7 @@ Other people's channels call real hosts, delete the files they read and run comm
 network but loopback, all files read-only but a scratch folder, no process left behind, and as `nobody` where root started it.
 Where that can't be had, nothing is run (exit 2). Needs Linux 5.12 and util-linux; standard library only.
 """
+
 import argparse
 import base64
 import collections

@@ -7,6 +7,7 @@
 MANIFEST has one channel per line: repository, git blob id, byte offset and length, separated by tabs.
 CLONES is the path of a clone, with {owner} and {name} in it. Keep OUT outside the project.
 """
+
 import pathlib
 import subprocess
 import sys

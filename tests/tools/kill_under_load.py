@@ -8,6 +8,7 @@ Several connections send messages until the engine is killed at a random time. E
 message must then be stored exactly once and unchanged. After a restart, the engine must process
 another message under a new ID. Power loss is covered by tests/engine/store.
 """
+
 import argparse
 import os
 import pathlib

@@ -7,6 +7,7 @@
 
 The server must be on this machine. Each channel is removed from it again.
 """
+
 import os
 import pathlib
 import re

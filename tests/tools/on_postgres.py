@@ -9,6 +9,7 @@ Starts a private server on a Unix socket and passes the tool a wrapper in place 
 wrapper creates a database for each new workspace, writes its URL to the file `database`, and runs
 BIN. Exits with 77 if PostgreSQL is not installed.
 """
+
 import pathlib
 import stat
 import subprocess

@@ -20,6 +20,7 @@ leaves out the limits on pauses, which a busy machine could exceed.
 
 Exits with 77 if PostgreSQL is not installed.
 """
+
 import contextlib
 import itertools
 import pathlib

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tests `millrace as4`, and split, signed and encrypted transfers from file to file between two processes."""
+
 import contextlib
 import copy
 import hashlib

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tests variables in a listener's settings, and connector actions on the command line."""
+
 import pathlib
 import socket
 import subprocess

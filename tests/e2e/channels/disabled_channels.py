@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tries each way to deploy a disabled channel."""
+
 import pathlib
 import sys
 import xml.etree.ElementTree as ET

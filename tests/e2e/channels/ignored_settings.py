@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks that the program ignores no channel setting, argument or member of a request."""
+
 import argparse
 import json
 import os

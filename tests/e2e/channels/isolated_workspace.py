@@ -567,9 +567,9 @@ def the_connectors_of_plugins_are_simulated_only_here(box):
     channel = ET.parse(file)
     for path, name in (SOURCE, "Kafka Reader"), (DESTINATION, "Kafka Writer"):
         channel.find(path + "transportName").text = name
-    ET.SubElement(
-        channel.find(DESTINATION + "properties"), "template"
-    ).text = "<${message.rawData}>"
+    ET.SubElement(channel.find(DESTINATION + "properties"), "template").text = (
+        "<${message.rawData}>"
+    )
     channel.write(file)
     start(box, file)
     assert "simulated-plugin" in box.output("validate")

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Imports each kind of file that OIE exports, in old and current formats."""
+
 import pathlib
 import re
 import sys

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks that each way to import or deploy reports what `validate` reports, and the rules that
 OIE keeps in its Administrator."""
+
 import pathlib
 import sys
 import xml.etree.ElementTree as ET

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks the problems that validation reports about the settings of a channel."""
+
 import pathlib
 import subprocess
 import sys

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks `millrace report`: the arrows of its map, what it says, and what it must leave out."""
+
 import html
 import json
 import os
@@ -61,8 +62,7 @@ def add_elements(file, path, *elements):
 
 
 def backup(box, files, template="", postprocessor="return;"):
-    root = ET.fromstring(
-        """<serverConfiguration version="4.5.2"><channels/>
+    root = ET.fromstring("""<serverConfiguration version="4.5.2"><channels/>
         <globalScripts><entry><string>Postprocessor</string><string/></entry></globalScripts>
         <codeTemplateLibraries><codeTemplateLibrary version="4.5.2"><id>l</id><name>Library</name>
         <includeNewChannels>true</includeNewChannels><codeTemplates><codeTemplate version="4.5.2">
@@ -70,8 +70,7 @@ def backup(box, files, template="", postprocessor="return;"):
         <contextType>SOURCE_FILTER_TRANSFORMER</contextType></delegate></contextSet>
         <properties class="com.mirth.connect.model.codetemplates.BasicCodeTemplateProperties">
         <type>FUNCTION</type><code/></properties></codeTemplate></codeTemplates>
-        </codeTemplateLibrary></codeTemplateLibraries></serverConfiguration>"""
-    )
+        </codeTemplateLibrary></codeTemplateLibraries></serverConfiguration>""")
     root.find("channels").extend(ET.parse(file).getroot() for file in files)
     root.find(".//code").text = template
     root.findall("globalScripts/entry/string")[1].text = postprocessor

@@ -5,6 +5,7 @@
 `millrace validate` and `millrace test` in both layouts, the call behind Problems, and a real deployment
 must agree. Most faults also say what must happen, and leave a word that the reported line must have.
 """
+
 import collections
 import copy
 import json

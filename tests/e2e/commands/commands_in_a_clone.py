@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks the commands in a clone without a workspace, and how commands treat a person."""
+
 import contextlib
 import json
 import os

@@ -4,6 +4,7 @@
 
 The checks of the service need root, to give each command a /var/lib of its own.
 """
+
 import os
 import pathlib
 import shutil

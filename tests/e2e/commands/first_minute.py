@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks what a new user meets first: README's command, the help, the examples and templates."""
+
 import os
 import pathlib
 import re

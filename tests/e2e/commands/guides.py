@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Runs the commands in the guides of the broker and of AS4, as they are written there."""
+
 import pathlib
 import re
 import shutil

@@ -4,6 +4,7 @@
 
 The output must fit 80 columns, and an error must say what to do. Set MILLRACE_SHOW_OUTPUT to read it.
 """
+
 import os
 import pathlib
 import re

@@ -5,6 +5,7 @@
 A function marked with @recipe has one parameter for each block below its heading. A block without
 such a parameter fails the test.
 """
+
 import base64
 import copy
 import csv

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks that the scripts in packaging/ do not harm a system that already has other software."""
+
 import hashlib
 import os
 import pathlib
@@ -175,7 +176,9 @@ def the_python_environment_is_made_again_only_for_other_requirements(box):
     system, top = System(box), copy_python_setup(box)
 
     def is_made(settings=""):
-        code, output = system.run(f". {top}/packaging/python.sh; {settings} use_python; type python3")
+        code, output = system.run(
+            f". {top}/packaging/python.sh; {settings} use_python; type python3"
+        )
         assert code == 0 and f"{top}/build/python/bin/python3" in output, output
         return "Making" in output
 

@@ -6,6 +6,7 @@ The snippets that take their code from a recipe are checked by recipes.py. With 
 OIE_PASSWORD, the same channels also run on that OIE server, whose configuration map and email
 settings are replaced.
 """
+
 import base64
 import copy
 import datetime

@@ -3,6 +3,7 @@
 """Runs each command that `millrace help` lists on a pseudo-terminal.
 
 None may print JSON, overflow 80 columns, or stay silent."""
+
 import contextlib
 import json
 import os

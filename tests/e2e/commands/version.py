@@ -4,6 +4,7 @@
 
 version.py --millrace BIN
 """
+
 import os
 import pathlib
 import re

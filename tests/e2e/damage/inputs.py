@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Sends incomplete, miscounted and oddly saved input, and similar input that is right, and compares
 what the receivers get."""
+
 import copy
 import dataclasses
 import json

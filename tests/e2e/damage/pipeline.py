@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What fails when a message is damaged or nobody has it, judged by what the receivers get."""
+
 import json
 import pathlib
 import socketserver

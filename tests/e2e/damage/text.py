@@ -4,6 +4,7 @@
 
 With --corpus DIR, the matrix uses the HL7 files of that folder instead of generated messages.
 """
+
 import collections
 import dataclasses
 import http.client

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks that a value reaches the receiver as it was meant, or that its destination fails."""
+
 import copy
 import dataclasses
 import http.server

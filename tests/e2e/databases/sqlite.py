@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tests the Database Reader and Writer on SQLite, including what does not depend on the driver."""
+
 import os
 import pathlib
 import sys

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks that a missing credential or a gateway's page holds a queue, and fails no message."""
+
 import base64
 import http.client
 import pathlib

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks that a message which may have been sent twice says so, and that no other does."""
+
 import pathlib
 import socket
 import sys

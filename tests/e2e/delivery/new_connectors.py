@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Makes a channel with each type of connector, fills in only what is required, and puts it through an
 outage, a refusal, a restart and its own replacement. The receiver's record decides."""
+
 import pathlib
 import re
 import sys

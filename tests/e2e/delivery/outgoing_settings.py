@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks hostile message data, passwords and changed addresses in a destination's settings."""
+
 import argparse
 import base64
 import http.server
@@ -44,9 +45,9 @@ class OutgoingSettings(unittest.TestCase):
         """Restarts with one queued destination. ${id} is MSH-10, percent-decoded."""
         path, self.name = load_channel("development", self.folder, self.port)
         channel = ET.parse(path)
-        channel.find(
-            "sourceConnector/transformer//script"
-        ).text = "$c('id', decodeURIComponent(msg.MSH['MSH.10']['MSH.10.1'].toString()));"
+        channel.find("sourceConnector/transformer//script").text = (
+            "$c('id', decodeURIComponent(msg.MSH['MSH.10']['MSH.10.1'].toString()));"
+        )
         destinations = channel.find("destinationConnectors")
         del destinations[1:]
         destinations[0].find("transportName").text = transport

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks the statuses and retries that result from receivers that answer oddly."""
+
 import gzip
 import json
 import pathlib

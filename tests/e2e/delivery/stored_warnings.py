@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks which warnings a message gets on its way, how long they last, and who is alerted."""
+
 import pathlib
 import socket
 import socketserver

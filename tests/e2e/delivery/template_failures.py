@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tests that a template which fails, or a listener's credential that stays unresolved, is never used as text."""
+
 import base64
 import contextlib
 import http.client

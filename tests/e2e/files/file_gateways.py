@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks that the answer of a gateway is not taken for that of a WebDAV or S3 server."""
+
 import http.server
 import os
 import pathlib

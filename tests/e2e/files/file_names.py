@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks that no File connector or Document Writer silently replaces another message's file."""
+
 import datetime
 import os
 import pathlib

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks what the file connectors report about files that may be repeated, replaced or lost."""
+
 import pathlib
 import sys
 

@@ -9,6 +9,7 @@ each kill, every file must be intact in one of the two folders, and every moved 
 matching message. At the end each file must have one message, except for at most one duplicate per
 kill.
 """
+
 import argparse
 import os
 import pathlib

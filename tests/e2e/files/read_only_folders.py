@@ -4,6 +4,7 @@
 
 Runs itself in a mount namespace, and exits with 77 where that is not permitted.
 """
+
 import contextlib
 import os
 import pathlib

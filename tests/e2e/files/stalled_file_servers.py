@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks that the file connectors time out and halt while a server says nothing."""
+
 import json
 import os
 import pathlib

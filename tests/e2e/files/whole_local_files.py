@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks that local files are read and written whole, and never replace each other."""
+
 import os
 import pathlib
 import subprocess

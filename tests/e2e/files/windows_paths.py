@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks that Windows paths are reported and refused, unless the workspace maps them."""
+
 import os
 import pathlib
 import shlex

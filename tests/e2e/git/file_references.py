@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks that a file which refers to its scripts is read with them, or refused."""
+
 import os
 import pathlib
 import sys

@@ -5,6 +5,7 @@
 Each channel's output must be that of the commit that was last deployed, as read from git alone, and
 every message that was queued must be sent in the end. One workspace trusts its folder.
 """
+
 import collections
 import json
 import pathlib

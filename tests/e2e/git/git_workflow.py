@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks that what runs is what was committed, through pulls, merges, branches and restarts."""
+
 import json
 import pathlib
 import shutil

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks the history and folder commands with git. With --survey, checks instead that every channel
 in the given folders comes back unchanged from a git clone of its files. That deploys nothing."""
+
 import json
 import os
 import pathlib

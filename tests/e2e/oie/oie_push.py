@@ -614,8 +614,8 @@ def a_pruned_repair_is_not_repeated(box):
     box.do("deploy")
     box.do("reprocess", "--id", 1)
     box.front.requests.clear()
-    box.front.intercept = (
-        lambda _, url, forward: (200, "<list/>") if "originalId" in url else forward()
+    box.front.intercept = lambda _, url, forward: (
+        (200, "<list/>") if "originalId" in url else forward()
     )
     assert "may have been delivered" in box.do("reprocess", "--id", 1, code=1)
     expect(box.changes_sent(), [])

@@ -7,6 +7,7 @@
 The fuzzer mutates valid requests for all methods that keep to the workspace. It sends 2000, or
 goes on for the given time.
 """
+
 import argparse
 import contextlib
 import itertools
@@ -381,9 +382,7 @@ def fuzz(engine, name, port, seconds, seed):
                             rng.choice([channel["id"], "", "x"])
                             if "string" in problem
                             else (
-                                rng.choice([0, 1, -1, 2**31 - 1])
-                                if "integer" in problem
-                                else False
+                                rng.choice([0, 1, -1, 2**31 - 1]) if "integer" in problem else False
                             )
                         )
                     )

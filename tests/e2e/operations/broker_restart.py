@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks that a restart brings the embedded broker back if it was online."""
+
 import pathlib
 import socket
 import sys

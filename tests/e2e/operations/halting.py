@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks that Halt, the time limits and a signal take effect, whatever a channel is doing."""
+
 import json
 import os
 import pathlib

@@ -4,6 +4,7 @@
 
 lifecycle.py --millrace BIN [--restarts 50] [--only NAME]
 """
+
 import fcntl
 import os
 import pathlib

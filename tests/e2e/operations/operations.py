@@ -6,6 +6,7 @@
 
 The metrics are also checked with `promtool`, if that is on the PATH.
 """
+
 import argparse
 import contextlib
 import fcntl

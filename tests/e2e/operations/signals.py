@@ -6,6 +6,7 @@
 
 Each check starts its own engine on a scratch folder. Closes with 'N passed, N failed'. Standard library only.
 """
+
 import argparse
 import pathlib
 import signal

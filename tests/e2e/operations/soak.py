@@ -14,6 +14,7 @@ hostile_peers loads a channel with a third of its peak rate, while it is pruned 
 others are attacked as in bystander.py. Nothing acknowledged may be lost, repeated or reordered, and
 memory and the size of the database must level off.
 """
+
 import collections
 import concurrent.futures
 import contextlib

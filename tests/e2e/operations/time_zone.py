@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tests that an engine does not start if its own time zone cannot be found."""
+
 import os
 import pathlib
 import sys

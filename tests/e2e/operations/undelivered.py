@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tests that `status`, metrics, events and alerts show what is stuck or has failed, in every store."""
+
 import contextlib
 import http.client
 import json

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Frees a queue that a refused message blocks: by taking it out, correcting it or giving it up."""
+
 import concurrent.futures
 import copy
 import http.client

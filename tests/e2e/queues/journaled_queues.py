@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Kills an engine that routes and queues a steady load, which the store's journal has taken over."""
+
 import itertools
 import pathlib
 import sys

@@ -10,6 +10,7 @@ watches the first messages being processed in order. Fails where the peak of its
 processed, and, with --within, where the first message took longer. --drain waits until all are processed and counts them.
 Closes with 'N passed, N failed'. Standard library only.
 """
+
 import argparse
 import pathlib
 import subprocess

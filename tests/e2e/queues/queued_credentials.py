@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks that a deployment names the servers that would get changed credentials from a queue."""
+
 import http.client
 import pathlib
 import socketserver

@@ -6,6 +6,7 @@ durability.py --millrace BIN --shim libdisk_shim.so [--only NAME]
 durability.py --millrace BIN --suite ext4            (as root: mounts real images)
 on_postgres.py --millrace BIN tests/e2e/recovery/durability.py --suite postgres
 """
+
 import argparse
 import base64
 import contextlib

@@ -21,6 +21,7 @@ in the order of its sender. The faults are taken in turn:
 The takeover time runs from the fault to the first acknowledgment by the other engine. Exits with 77
 if PostgreSQL is not installed.
 """
+
 import argparse
 import collections
 import contextlib
@@ -213,9 +214,9 @@ def write_channels(folder, direct, relayed):
     """Returns the files of the channel that listens and of the one behind the broker, and the first one's name."""
     path, name = channel_file(folder, "${port}", direct.server_address[1], threads=1)
     front = xml.parse(path)
-    front.find(
-        "destinationConnectors//properties/template"
-    ).text = "${message.encodedData}ZEN|${port}"
+    front.find("destinationConnectors//properties/template").text = (
+        "${message.encodedData}ZEN|${port}"
+    )
     front.find("deployScript").text = "globalMap.put('port', FileUtil.read('port'));"
     back = copy.deepcopy(front)
     front.find(".//processingThreads").text = str(SENDERS + 2)  # One is free for the probe.

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Kills the engine in the middle of a local file or a batch, and checks what recovery leaves."""
+
 import contextlib
 import os
 import pathlib

@@ -9,6 +9,7 @@ The peer fails one send in five. Halfway through, the engine is stopped or kille
 restarted. Every acknowledged message must arrive, in order per record number. A stop must cause no
 duplicates, and a kill at most one per sending thread.
 """
+
 import argparse
 import collections
 import os

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tests finding, repairing and resolving failed messages with commands."""
+
 import copy
 import json
 import pathlib

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks what a repair's plan says about newer messages for the same patient."""
+
 import http.client
 import pathlib
 import sys

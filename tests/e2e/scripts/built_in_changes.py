@@ -5,6 +5,7 @@
 Each change is made in a new realm, before any Java class is loaded. CI makes the changes of one
 holder together; --singly 1 makes them in turn.
 """
+
 import json
 import pathlib
 import re

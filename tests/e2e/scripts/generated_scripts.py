@@ -4,6 +4,7 @@
 
 Each script must end or be abandoned, the next message must work, and the engine must exit normally.
 """
+
 import collections
 import json
 import os

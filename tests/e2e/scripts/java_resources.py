@@ -6,6 +6,7 @@
 
 Needs a JRE and the package libh2-java.
 """
+
 import argparse
 import contextlib
 import json

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Uses lookup tables from commands, running channels, previews, backups and folders of files."""
+
 import contextlib
 import hashlib
 import json

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks that scripts hide no failure and reach no secret, and that alerts report what failed."""
+
 import json
 import os
 import pathlib

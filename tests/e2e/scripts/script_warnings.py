@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks that common mistakes in scripts are reported once each, and keep their results."""
+
 import json
 import pathlib
 import subprocess

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tests what commands do with a condition in words, and what they say about a search."""
+
 import pathlib
 import re
 import sys

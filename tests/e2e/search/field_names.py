@@ -5,6 +5,7 @@
 Each name that `test` or `check-history` prints must select its value in a search, a column and an
 ignore rule. The changed channel replaces each Q with a W, and each generated value has one.
 """
+
 import csv
 import io
 import itertools

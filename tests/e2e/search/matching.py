@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tests what a search matches, and which listed values it misses."""
+
 import json
 import pathlib
 import random

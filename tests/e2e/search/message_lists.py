@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tests the columns of a list of messages, its end, and the list as CSV."""
+
 import csv
 import io
 import json

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tests whom `patient:` finds in each format, and what a search for text reads."""
+
 import base64
 import json
 import pathlib

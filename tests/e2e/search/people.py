@@ -4,6 +4,7 @@
 
 The oracle knows whom each message is about, and which of that person's facts it states.
 """
+
 import dataclasses
 import itertools
 import json

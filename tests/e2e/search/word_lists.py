@@ -4,6 +4,7 @@
 
 A search that names the IDs of all messages uses no list.
 """
+
 import base64
 import contextlib
 import datetime
@@ -22,7 +23,15 @@ from postgres_server import programs
 from repair_channels import chain, destination
 from session import Session
 
-ALPHABETS = "abcdeklmnost", "0123456789", "äöüßéñabs", "петровИЖ", "ΣίσυφοςΩ", "山田太郎李", "İıiKſk"
+ALPHABETS = (
+    "abcdeklmnost",
+    "0123456789",
+    "äöüßéñabs",
+    "петровИЖ",
+    "ΣίσυφοςΩ",
+    "山田太郎李",
+    "İıiKſk",
+)
 FIELDS = "PID-5.1", "$.name", "/p/name", "/p/@id", "OBX-1", "$.data"
 MESSAGES = 550  # Two blocks get a list.
 WRITER = """if (connectorMessage.getMessageId() % 90 == 0 && !$g('up')) return QUEUED;

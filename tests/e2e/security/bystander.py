@@ -5,6 +5,7 @@
 The engine must keep answering on the socket that an attached window uses, and stay under 1 GB with
 a budget of 512 MB. Afterwards, all channels must work and the engine's resources be as before.
 """
+
 import pathlib
 import socket
 import sys

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks what each choice does by which a secret or a patient leaves the workspace."""
+
 import contextlib
 import pathlib
 import sqlite3

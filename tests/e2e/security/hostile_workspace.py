@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks that deeply nested code, damaged items and Java's exit do not take down the engine."""
+
 import contextlib
 import json
 import os

@@ -5,6 +5,7 @@ in an ordinary workspace are seen to reach each of their addresses.
 
 Runs in a network namespace that has only loopback. Exits with 77 without that, or without strace.
 """
+
 import base64
 import os
 import pathlib

@@ -6,6 +6,7 @@
 
 The tests of the broker, publisher and AS4 commands cover their tables.
 """
+
 import itertools
 import os
 import pathlib

@@ -6,6 +6,7 @@ A value may appear only where docs/security.md says that it may. The commands co
 help, so a new one fails this test until it is run here. Another account then reads what it can of the
 files and of the engine's ports; unless the test runs as root, it is this account that tries the ports.
 """
+
 import base64
 import copy
 import fnmatch

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tests which attachment tokens are expanded; see docs/security.md."""
+
 import json
 import pathlib
 import re

@@ -4,6 +4,7 @@
 
 privacy.py --millrace BIN
 """
+
 import contextlib
 import json
 import os

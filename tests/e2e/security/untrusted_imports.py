@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks that importing runs nothing and that a restart restores exactly what was deployed."""
+
 import contextlib
 import json
 import pathlib

@@ -6,6 +6,7 @@
 
 Prints one line per check, then 'N passed, N failed'.
 """
+
 import argparse
 import contextlib
 import json

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks what is reported about a batch that is incomplete, empty or wrongly encoded."""
+
 import pathlib
 import sys
 import urllib.request

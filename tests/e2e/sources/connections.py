@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks that a listener loses nothing when a connection closes, waits or is cut."""
+
 import pathlib
 import socket
 import struct

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks the limits of what happens before there is a message: in listeners, and in files that a channel names."""
+
 import contextlib
 import gzip
 import http.client

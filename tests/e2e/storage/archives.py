@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tests that archives, exports and imports of messages lose nothing, and that pruning frees space."""
+
 import datetime
 import json
 import os

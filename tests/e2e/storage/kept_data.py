@@ -4,6 +4,7 @@
 
 kept_data.py --millrace BIN
 """
+
 import copy
 import json
 import pathlib

@@ -4,6 +4,7 @@
 
 tests/e2e/data/README.md describes the fixtures.
 """
+
 import json
 import pathlib
 import shutil

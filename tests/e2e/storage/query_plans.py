@@ -7,6 +7,7 @@
 The statements are those of a real run, and the plans are the databases' own. So a new statement or
 table is covered without a change here. Each run is repeated after ANALYZE of its few rows.
 """
+
 import json
 import os
 import pathlib

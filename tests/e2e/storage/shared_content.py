@@ -6,6 +6,7 @@
 
 With --previous, that version stores the first half of the messages, in its own form.
 """
+
 import copy
 import pathlib
 import random

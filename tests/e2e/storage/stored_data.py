@@ -7,6 +7,7 @@
 
 The fixture in tests/engine/store/data was written by commit 5f6e235.
 """
+
 import base64
 import contextlib
 import ctypes

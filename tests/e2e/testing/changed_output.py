@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks that `check-history --json` names the messages to resend, by what the receivers then have."""
+
 import pathlib
 import sys
 

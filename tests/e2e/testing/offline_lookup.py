@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Records a channel's calls to its peers once, and tests it in a fresh clone without them."""
+
 import http.client
 import json
 import pathlib

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks that run_cases.py accepts exactly the failures listed in expected_failures.txt."""
+
 import argparse
 import json
 import pathlib

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks that `preview --variations` shows the mistakes that a sample hides, and nothing else."""
+
 import pathlib
 import sys
 import xml.etree.ElementTree as ET

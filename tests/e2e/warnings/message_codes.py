@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Raises the warnings of messages by their codes, follows their advice, and reads what arrives."""
+
 import dataclasses
 import json
 import pathlib

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks the settings that name an item of the workspace."""
+
 import pathlib
 import subprocess
 import sys

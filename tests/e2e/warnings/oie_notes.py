@@ -4,6 +4,7 @@
 
 In the scripts, «wrong¦right» marks what OIE does differently, and what the note advises.
 """
+
 import pathlib
 import re
 import sys

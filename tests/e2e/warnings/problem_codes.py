@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Raises the code of each problem. Then it follows the remedy, and checks what the channel delivers."""
+
 import collections
 import copy
 import pathlib

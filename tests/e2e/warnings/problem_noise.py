@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks that validation and imports report only what applies, and each cause once."""
+
 import json
 import pathlib
 import subprocess

@@ -4,6 +4,7 @@
 
 In the scripts, «wrong¦right» marks the mistake and its correction.
 """
+
 import pathlib
 import sys
 

@@ -63,8 +63,7 @@ HL7 = {
     "descendants": ["msg..OBX"],
     "parent": hl7_paths("PID:0 PID PID OBX:0 PV1 PID.5 PID.3:0 PID.5:0.1 PID.8"),
     "name": ["'PID.5'", "'OBX'", "'PID.5.1'", "'ZPI'"],
-    "markup": lines(
-        r"""
+    "markup": lines(r"""
 new XML('<ZPI><ZPI.1><ZPI.1.1>z</ZPI.1.1></ZPI.1></ZPI>')
 createSegment('ZPI')
 new XML('<NTE></NTE>')
@@ -73,12 +72,9 @@ new XML('<ZPI>1|a</ZPI>')
 <PID.3><PID.3.1>9</PID.3.1><PID.3.5>MR</PID.3.5></PID.3>
 <PID.5.3>{«value»}</PID.5.3>
 new XMLList('<NTE><NTE.1>1</NTE.1></NTE><NTE><NTE.1>2</NTE.1></NTE>')
-"""
-    ),
+"""),
     "builder": COMMON["builder"] + [BUILDER + "«node»\t«content»\t"],
-    "edit": E4X["edit"]
-    + lines(
-        r"""
+    "edit": E4X["edit"] + lines(r"""
 createSegment('ZPI', msg); msg['ZPI']['ZPI.2']['ZPI.2.1'] = «value»;
 createSegment('OBX', msg, «index»);
 $c('found', String(msg.OBX.(child('OBX.2')['OBX.2.1'] == 'TX')«query»));
@@ -89,8 +85,7 @@ var n = 0; for each (var x in msg.OBX) { x['OBX.1']['OBX.1.1'] = ++n; }
 for (var i = 0; i < msg.OBX.length(); i++) { if («condition») delete msg.OBX[i]; }
 var n = 0; for each (var x in msg.OBX) { delete msg.OBX[0]; n++; } $c('n', n);
 $c('er7', SerializerFactory.getSerializer('HL7V2').fromXML(msg));
-"""
-    ),
+"""),
 }
 
 HL7_TO_HL7 = {
@@ -98,8 +93,7 @@ HL7_TO_HL7 = {
     "target": hl7_paths(HL7_VALUES, "tmp"),
     "builder": COMMON["builder"] + [BUILDER + "«copy»\t«node»\t"],
     "copy": hl7_paths("PID OBX PID.3 PID.5 PID.3:1 PID.5.1", "tmp"),
-    "edit": lines(
-        r"""
+    "edit": lines(r"""
 «target» = «value»;
 «target» = «field»;
 «copy» = «content»;
@@ -110,23 +104,20 @@ tmp.appendChild(«content»);
 for each (var x in msg.OBX) { tmp.appendChild(x); x['OBX.5']['OBX.5.1'] = «value»; }
 for (var i = 0; i < msg.OBX.length(); i++) { tmp.OBX[i] = msg.OBX[i]; }
 delete «copy»;
-"""
-    ),
+"""),
 }
 
 HL7_TO_JSON = {
     **HL7,
     "target": ["tmp.id", "tmp['name']['family']", "tmp.items[0]", "tmp.items[2]", "tmp.added"],
     "builder": COMMON["builder"],
-    "edit": lines(
-        r"""
+    "edit": lines(r"""
 «target» = «member»;
 «target» = «field».toString();
 tmp.items.push(«member»);
 for each (var x in msg.OBX) { tmp.items.push({v: x['OBX.5']['OBX.5.1'].toString()}); }
 delete «target»;
-"""
-    ),
+"""),
 }
 
 XML_VALUES = """msg.id.@root msg.id['@root'] msg.@v msg.@missing msg.name.given msg.name.given[0]
@@ -147,16 +138,14 @@ XML = {
     ],
     "items": ["", "«item»", "«item»«items»"] + ["«item»«item»«item»", "«item»«space»«item»"] * 3,
     "item": ['<item code="a">«datum»</item>', '<item code="«datum»" n="2"/>', "<item>1</item>"],
-    "note": lines(
-        """
+    "note": lines("""
 <note>«datum»</note>
 <note>«datum»<br/>«datum»</note>
 <note>take <b>«datum»</b> daily</note>
 <note><b>no</b> <i>«datum»</i></note>
 <note><![CDATA[a < b]]></note>
 <note>«datum»<!-- c --></note>
-"""
-    ),
+"""),
     "datum": ["a", "a", "", "007", "1.50", "12-34", " a b ", "a &amp; b", "&lt; 2", "é", "a&#10;b"],
     "field": XML_VALUES + ["msg.note.text()"],
     "target": XML_VALUES,
@@ -167,8 +156,7 @@ XML = {
     "name": ["'given'", "'item'", "'b'", "'other'"],
     "query": E4X["query"]
     + [".attributes().length()", ".attribute('code')", "[0].namespace()", "[0].nodeKind()"],
-    "markup": lines(
-        r"""
+    "markup": lines(r"""
 new XML('<item>z</item>')
 new XML('<item code="z"/>')
 <item code={«value»}>{«value»}</item>
@@ -176,19 +164,15 @@ new XML('<p>a <b>b</b> c</p>')
 new XML('<given>' + «value» + '</given>')
 new XML('<e:x xmlns:e="urn:e" e:k="1"/>')
 new XMLList('<item>1</item><item>2</item>')
-"""
-    ),
+"""),
     "builder": HL7["builder"],
-    "edit": E4X["edit"]
-    + lines(
-        r"""
+    "edit": E4X["edit"] + lines(r"""
 $c('found', String(msg.item.(attribute('code') == 'a')«query»));
 $c('found', String(msg.item.(@code == 'a')«query»));
 for each (var x in «parent».attributes()) { $c('at' + x.name(), x.toString()); }
 «parent».@code = «value»;
 $c('json', XmlUtil.toJson(«parent».toXMLString()));
-"""
-    ),
+"""),
 }
 
 QUALIFIED = "msg.ns::name.ns::family msg.*::note msg.ns::id.@root msg.ns::added msg.e::x.@e::k"
@@ -209,15 +193,12 @@ XML_WITH_QUALIFIED_NAMES = {
     "node": "msg.ns::name msg.ns::item msg.*::note msg.e::x msg.item".split(),
     "descendants": ["msg..ns::given", "msg..*::item"],
     "parent": "msg.ns::name[0] msg.ns::note msg.*::id msg.e::x msg.name".split(),
-    "edit": XML["edit"]
-    + lines(
-        r"""
+    "edit": XML["edit"] + lines(r"""
 «parent».setNamespace(e);
 «parent».addNamespace(new Namespace('n', 'urn:n'));
 msg.removeNamespace(e);
 $c('declared', msg.namespaceDeclarations().join());
-"""
-    ),
+"""),
 }
 
 JSON_VALUES = """msg.id msg.id msg['value'] msg.value msg.name.family msg.name.given[0]
@@ -232,8 +213,7 @@ JSON = {
     "datum": ["«numeral»", "«numeral»", "«string»", "null", "true", "[]", "{}"],
     "field": JSON_VALUES,
     "target": JSON_VALUES,
-    "edit": lines(
-        r"""
+    "edit": lines(r"""
 «target» = «member»;
 «target» = «number»;
 «target» += «value»;
@@ -249,8 +229,7 @@ msg.copy = JSON.parse(JSON.stringify(msg.name));
 msg = {wrapped: msg.items, more: «member»};
 $c('pretty', JsonUtil.prettyPrint(JSON.stringify(msg)));
 $c('xml', JsonUtil.toXml(JSON.stringify({root: msg})));
-"""
-    ),
+"""),
 }
 
 FORMATS = {

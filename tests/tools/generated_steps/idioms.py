@@ -56,8 +56,7 @@ JSON.stringify(«member»)
 String(«value» || 'none')
 """
     ),
-    "java": lines(
-        r"""
+    "java": lines(r"""
 new java.lang.String(«text»)
 ($c('v', «value»), $('v'))
 (channelMap.put('v', «text»), channelMap.get('v'))
@@ -71,8 +70,7 @@ new java.lang.String(FileUtil.decode(«base64»), 'UTF-8')
 DateUtil.convertDate('yyyyMMdd', 'yyyy-MM-dd', «date»)
 org.apache.commons.lang3.StringUtils.leftPad(«text», 6, '0')
 validate(«value», 'default', [[«pattern», «literal»]])
-"""
-    ),
+"""),
     "base64": ["'YQ=='", "'YQ'", "'w6Q=\\r\\n'", "''", "'YWJj' + 'ZA=='", "'YQ==' + 'Yg=='"],
     "date": ["'19700101'", "'20240229123000'", "'20231301'", "«field».toString()"],
     "literal": ["'x'"] * 3
@@ -80,8 +78,7 @@ validate(«value», 'default', [[«pattern», «literal»]])
     + ["' a b '", "'a\\nb'"],
     "pattern": ["'a'", "'-'", "'\\\\s+'", "'^0+'", "/a/g", "/[^0-9]/g", "'.'"],
     "separator": ["'-'", "'^'", "'.'", "' '", "''", "'&'", "'|'", "/\\s+/", "'\\\\^'"],
-    "method": lines(
-        r"""
+    "method": lines(r"""
 .toString()
 .trim()
 .toUpperCase()
@@ -109,10 +106,8 @@ validate(«value», 'default', [[«pattern», «literal»]])
 .equalsIgnoreCase('A')
 .concat('z')
 .padStart(5, '0')
-"""
-    ),
-    "number": lines(
-        r"""
+"""),
+    "number": lines(r"""
 1
 parseInt(«value», 10)
 parseInt(«value»)
@@ -129,11 +124,9 @@ Math.round(«number»)
 JSON.parse('«numeral»')
 java.lang.Integer.parseInt('12')
 ($c('n', «number»), $('n'))
-"""
-    ),
+"""),
     "numeral": "1 0 -1 1.0 1.50 1e3 1e21 0.0000001 2147483648 12345678901234567890".split(),
-    "condition": lines(
-        r"""
+    "condition": lines(r"""
 true
 «value» == «literal»
 «value» != ''
@@ -146,24 +139,20 @@ true
 isNaN(«value»)
 /^\d+$/.test(«value»)
 ['a', ''].indexOf(«value») >= 0
-"""
-    ),
+"""),
     "member": ["«text»"] * 2
     + ["«value»", "«number»"] * 2
     + ["null", "undefined", "[«member», «member»]", "({k: «member», 2: true})", "new Date(0)"],
     "indent": ["", "", ", null, 2"],
-    "response": lines(
-        r"""
+    "response": lines(r"""
 var r = «reply»; $c('r', String(r«getter»));
 responseMap.put('r', «reply»);
 var r = «reply»; r.setMessage(«value»); $r('r', r); $c('r', '' + $r('r')«getter»);
 var r = «reply»; r.setStatus(«status»); $c('r', r.getStatus() == «status»);
 $c('r', «reply».getStatus() == 'SENT');
 $c('r', String(«reply».getMessage()«method»));
-"""
-    ),
-    "reply": lines(
-        r"""
+"""),
+    "reply": lines(r"""
 new Response(«value»)
 new Response()
 new Response(«status», «value»)
@@ -171,8 +160,7 @@ new Response(«status», «text», 'why', 'error')
 ResponseFactory.getSentResponse(«value»)
 ResponseFactory.getErrorResponse(«value»)
 ResponseFactory.getFilteredResponse(«text»)
-"""
-    ),
+"""),
     "status": ["Status.SENT", "Status.ERROR", "Status.QUEUED", "Status.FILTERED"] * 2 + ["SENT"],
     "getter": [".getMessage()", ".getStatus()", ".getError()", ".getStatusMessage()", ".message"],
 }
@@ -183,9 +171,7 @@ ResponseFactory.getFilteredResponse(«text»)
 E4X = {
     "text": COMMON["text"] + ["String(«list»«query»)"] * 5,
     "list": ["«node»"] * 6 + ["«descendants»"],
-    "query": [""]
-    + lines(
-        r"""
+    "query": [""] + lines(r"""
 .length()
 .toXMLString()
 .text()
@@ -205,8 +191,7 @@ E4X = {
 .hasOwnProperty(«name»)
 .child(«name»)
 .copy()
-"""
-    ),
+"""),
     "content": [
         "«markup»",
         "«markup»",
@@ -215,8 +200,7 @@ E4X = {
         "new XML(«parent»)",
         "«value»",
     ],
-    "edit": lines(
-        r"""
+    "edit": lines(r"""
 «target» = «value»;
 «target» = «number»;
 «target» += «value»;
@@ -247,10 +231,8 @@ for (var i = 0; i < msg.children().length() && i < 8; i++) { var x = msg.childre
 var l = «list»; for (var i = 0; i < l.length() && i < 8; i++) { delete l[i]; }
 var l = «list»; for (var i = l.length() - 1; i >= 0; i--) { l[i] = «content»; }
 var l = «list»; for (var k in l) { $c('k' + k, typeof k + l[k]«query»); }
-"""
-    ),
-    "change": lines(
-        r"""
+"""),
+    "change": lines(r"""
 $c('x' + x.childIndex(), x.toString());
 delete x.parent().children()[x.childIndex()];
 x.parent().insertChildAfter(x, «markup»);
@@ -258,8 +240,7 @@ x.parent().appendChild(x.copy());
 x.setChildren(«value»);
 x.*[0] = «value»;
 delete x.*[0];
-"""
-    ),
+"""),
     "index": ["0", "0", "1", "2", "5"],
     "nothing": ["''", "null", "undefined", "new XMLList()", "$('missing')"],
 }

@@ -10,15 +10,11 @@ from harness import Sandbox
 from runs import HERE, OnMillrace, OnOie, Run
 
 FILE = HERE / "table.jsonl"
-REFLECTION = (
-    (HERE / "reflection.js").read_text()
-    + """
+REFLECTION = (HERE / "reflection.js").read_text() + """
 if (name != 'sent, source filter')
     return reflectedRows(this);
 return reflectedRows(this).concat(%s.map((each) => '"methods ' + each + ' ' + reflectedMethods(this[each]) + '"'));
-"""
-    % json.dumps(rows.OBJECTS)
-)
+""" % json.dumps(rows.OBJECTS)
 
 # Lists what Millrace has, so that the table also says whether OIE has it.
 OWN_MEMBERS = """var rows = [];

@@ -7,6 +7,7 @@
 
 It works on the text of a message, and follows only what docs/reference/conditions.md says.
 """
+
 import json
 import pathlib
 import random
@@ -137,9 +138,7 @@ def varied(sample, chance):
         counts = (
             [1]
             if original[0] == "MSH"
-            else [0, 1, 1, 1]
-            if original[0] in SINGLE_SEGMENTS
-            else [0, 1, 1, 2, 3]
+            else [0, 1, 1, 1] if original[0] in SINGLE_SEGMENTS else [0, 1, 1, 2, 3]
         )
         for _ in range(chance.choice(counts)):
             segment = original[
@@ -206,9 +205,11 @@ def made_up_case(sample, seed):
         "inputs": [text_of(message) for message in inputs],
         "meant": vars(Condition(segment, field, component, operator, values, quantifier)),
         "text": " ".join(filter(None, [quantifier, name, chance.choice(spellings), typed_values])),
-        "form": None
-        if quantifier or seed % 2
-        else {"field": name, "entry": entry, "values": typed_values},
+        "form": (
+            None
+            if quantifier or seed % 2
+            else {"field": name, "entry": entry, "values": typed_values}
+        ),
     }
 
 
