@@ -1,7 +1,8 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Fills a workspace with an earlier version, and compares the CPU time of finding a patient,
 and of making the word lists."""
+
 import argparse
 import base64
 import concurrent.futures

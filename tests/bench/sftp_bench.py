@@ -1,9 +1,10 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Measures how long the file connectors take to write and read a file over SFTP with latency.
 
 The server is AsyncSSH, behind a relay on loopback that delays each direction by half of --latency.
 """
+
 import asyncio
 import pathlib
 import sys

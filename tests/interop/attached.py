@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: openssh-server
 """Runs the service tests and UI stories with their engines attached through a real sshd.
@@ -6,6 +6,7 @@
 The test programs must have been built next to the program: run packaging/test.sh first.
 Set TESTS to a regular expression to select some.
 """
+
 import os
 import pathlib
 import re

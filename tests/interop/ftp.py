@@ -1,7 +1,9 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-# packages: python3-pyftpdlib python3-openssl openssl
+# packages: openssl
+# python: pyftpdlib pyopenssl
 """Tests the file connectors against pyftpdlib, with and without TLS."""
+
 import pathlib
 import sys
 from concurrent.futures import ThreadPoolExecutor
@@ -15,7 +17,9 @@ from harness import expect, main, until
 from scripted_peers import outcomes
 
 SERVER = """
-import os, pathlib, sys
+import multiprocessing, os, pathlib, sys
+# pyftpdlib makes locks on import. With a fork server, a killed process leaves those in /dev/shm.
+multiprocessing.set_start_method("fork")
 from pyftpdlib import handlers, servers
 port, password, certificate, *unsupported = sys.argv[1:]
 handler = handlers.TLS_FTPHandler if certificate else handlers.FTPHandler

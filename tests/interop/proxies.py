@@ -1,7 +1,8 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: openssl tinyproxy-bin
 """Tests the HTTP Sender with tinyproxy, and that the environment does not choose its proxy."""
+
 import http.server
 import os
 import pathlib

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: default-jdk-headless maven openssl
 """Runs resources/examples/scale_out on Apache Kafka, breaks its parts, and measures its rates. Then
@@ -7,6 +7,7 @@ checks the Kafka connectors against Java's client.
 --away is how many seconds the final receiver stays away. The default exceeds the five minutes after
 which Kafka's clients usually give up their partitions.
 """
+
 import collections
 import concurrent.futures
 import contextlib

@@ -1,10 +1,11 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tests the relocatable archive in another system. Run it through packaging/check_release.sh.
 
 The program --millrace runs inside the folder --root, as an ordinary user. Its peers and displays run
 outside, so that the system needs no packages for them. A check's name begins with what it needs.
 """
+
 import base64
 import json
 import os

@@ -1,10 +1,11 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tests the OCI image in the file --millrace. Run it through packaging/check_release.sh.
 
 No container engine takes part. umoci unpacks the image into --folder, and each container is that
 root, read-only, in new mount and process namespaces, with the image's user, environment and command.
 """
+
 import json
 import os
 import pathlib

@@ -1,10 +1,11 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tests that --millrace delivers what the earlier version --old left waiting or failed in a workspace.
 
 The earlier version fills the workspace while every receiver is down, and is then stopped or killed.
 packaging/check_packages.sh runs this with the programs of the packages.
 """
+
 import argparse
 import contextlib
 import os

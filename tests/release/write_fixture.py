@@ -1,8 +1,9 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Has the earlier program --millrace fill a workspace, and packs it as a fixture for
 tests/e2e/storage/old_workspaces.py. See tests/e2e/data/README.md.
 """
+
 import argparse
 import contextlib
 import os

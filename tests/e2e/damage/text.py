@@ -1,9 +1,10 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Sends text in right and wrong encodings, and judges the bytes that the receivers get.
 
 With --corpus DIR, the matrix uses the HL7 files of that folder instead of generated messages.
 """
+
 import collections
 import dataclasses
 import http.client

@@ -1,9 +1,10 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks channels whose folders are mounted read-only, as they are under the systemd service.
 
 Runs itself in a mount namespace, and exits with 77 where that is not permitted.
 """
+
 import contextlib
 import os
 import pathlib

@@ -1,9 +1,10 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Generates people as different systems spell them, and checks the list of a search for a patient.
 
 The oracle knows whom each message is about, and which of that person's facts it states.
 """
+
 import dataclasses
 import itertools
 import json

@@ -1,9 +1,10 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tests that receivers get all that earlier versions left waiting or failed, once and in order.
 
 tests/e2e/data/README.md describes the fixtures.
 """
+
 import json
 import pathlib
 import shutil
@@ -31,7 +32,7 @@ from old_workspace import (
 
 def unpack(box, version):
     with tarfile.open(TESTS / f"e2e/data/version_{version}.tar.xz") as archive:
-        archive.extractall(box.folder / "fixture")
+        archive.extractall(box.folder / "fixture", filter="fully_trusted")
     return box.folder / "fixture"
 
 
