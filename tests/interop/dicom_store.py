@@ -440,7 +440,7 @@ def storage_commitment(box):
         attempt(0, failed, calls_back)
         attempt(warning, committed, calls_back)
         box.wait_for("c", sent=count)
-    expect_outcome(box, "c", "SENT", "0xB000")
+        expect_outcome(box, "c", "SENT", f"0x{warning:04X}")
 
 
 if __name__ == "__main__":
