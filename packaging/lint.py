@@ -4,7 +4,7 @@
 
 C++ goes to clang-tidy, JavaScript to eslint, shell scripts to shellcheck, and Python to flake8 and,
 outside tests/, to mypy. A file that was only renamed does not count as added. The build folder
-must have been built, because clang-tidy uses its precompiled headers and generated files.
+must have been built, because clang-tidy needs its generated files.
 
 Exits with 77 if git lacks the history that tells which files are new.
 """
@@ -12,6 +12,8 @@ Exits with 77 if git lacks the history that tells which files are new.
 import argparse
 import concurrent.futures
 import dataclasses
+import functools
+import itertools
 import json
 import os
 import pathlib
@@ -50,6 +52,21 @@ def added_files() -> list[str]:
     return sorted(name for name in names if not re.search(r"^tests/cases/|/data/", name))
 
 
+def preprocessor_flags(words: list[str]) -> tuple[str, ...]:
+    """Leaves out GCC's warnings and precompiled header, which Clang cannot use."""
+    return tuple(
+        word
+        for before, word in itertools.pairwise(words)
+        if before == "-isystem" or word.startswith(("-D", "-I", "-isystem", "-std=", "-fPIC"))
+    )
+
+
+@functools.cache
+def gcc_folder() -> str:
+    library = subprocess.check_output(["g++", "-print-libgcc-file-name"], text=True)
+    return os.path.dirname(library.strip())
+
+
 def compiled_sources(build: pathlib.Path) -> dict[str, Unit]:
     """Returns the unit of each source, by its absolute path."""
     units = {}
@@ -58,7 +75,7 @@ def compiled_sources(build: pathlib.Path) -> dict[str, Unit]:
         # The folder of the object keeps two units with the same flags apart.
         unit = Unit(
             os.path.join(entry["directory"], os.path.dirname(words[words.index("-o") + 1])),
-            tuple(words[1 : words.index("-o")]),
+            preprocessor_flags(words),
         )
         sources = [entry["file"]]
         if "/Unity/" in entry["file"]:
@@ -99,6 +116,7 @@ def tidy_commands(names: list[str], build: pathlib.Path, scratch: pathlib.Path) 
                 f"--header-filter=/({'|'.join(map(re.escape, members))})$",
                 str(source),
                 "--",
+                f"--gcc-install-dir={gcc_folder()}",
                 *unit.flags,
             ]
         )

@@ -33,9 +33,10 @@ sources_of() {
 
 # prepare FOLDER UNITY: writes the compile commands, and the files that moc and others generate.
 prepare() {
-    install_packages "${build_packages[@]}" clang-tidy-22
+    install_packages "${build_packages[@]}" clang-22 clang-tidy-22
     install_quickjs
-    cmake --preset release -B "$1" -DCMAKE_UNITY_BUILD="$2" -DCMAKE_DISABLE_PRECOMPILE_HEADERS=ON \
+    cmake --preset release -B "$1" -DCMAKE_CXX_COMPILER=clang++-22 -DCMAKE_UNITY_BUILD="$2" \
+        -DCMAKE_DISABLE_PRECOMPILE_HEADERS=ON \
         -DMILLRACE_TESTS=OFF >/dev/null
     targets() { ninja -C "$1" -t targets all | sed -nE "s|^($2): .*|\1|p"; }
     targets "$1" 'millrace[a-z0-9_]*_autogen' | xargs ninja -C "$1" >/dev/null

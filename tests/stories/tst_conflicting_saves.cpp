@@ -139,14 +139,13 @@ private Q_SLOTS:
         QVERIFY(await(service.removeAlert(seen.id, service.alerts().front())));
 
         const auto file = authoring::prepareImport(u"map.properties"_s, "host=file");
-        QVERIFY(
-            file
-            && await(service.saveConfigurationMap({{u"host"_s, u"old"_s, {}}}, Unconditional())));
+        QVERIFY(file);
+        QVERIFY(await(service.saveConfigurationMap({{u"host"_s, u"old"_s, {}}}, Unconditional())));
         ChannelService &channels = window.engine().channels();
         const auto review = await(channels.importUntrusted(file->xml, {}));
-        QVERIFY(review
-                && await(
-                    service.saveConfigurationMap({{u"host"_s, u"theirs"_s, {}}}, Unconditional())));
+        QVERIFY(review);
+        QVERIFY(
+            await(service.saveConfigurationMap({{u"host"_s, u"theirs"_s, {}}}, Unconditional())));
         QVERIFY(conflicts(
             channels.importUntrusted(file->xml, {ImportPart::ConfigurationMap}, review->version)));
         QCOMPARE(service.configurationMap().at(0).value, u"theirs"_s);
