@@ -116,8 +116,8 @@ Result<void> changeSettings(const CommandLine &line, ConfigurationService &confi
             const QString form = setting->isFlag() ? u"%1 is true or false, not \"%2\""_s
                 : setting->isNumber()              ? u"%1 is a number, not \"%2\""_s
                                                    : u"%1 is a list as "
-                                        "[{\"name\":\"TYPE\",\"type\":\"STRING\","
-                                        "\"mapping\":\"mirth_type\"}], not \"%2\""_s;
+                                                     "[{\"name\":\"TYPE\",\"type\":\"STRING\","
+                                                     "\"mapping\":\"mirth_type\"}], not \"%2\""_s;
             return Error{ErrorCode::Invalid, form.arg(it.key(), text)};
         }
     }

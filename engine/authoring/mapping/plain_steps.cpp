@@ -38,7 +38,7 @@ QString createSegmentScript(const QString &name)
     const QString before = name == u"EVN" ? u"msg['MSH']"_s
         : name == u"PID"                  ? u"msg['EVN'][0] || msg['SCH'][0] || msg['MSH']"_s
                                           : u"msg['NK1'][Math.max(msg['NK1'].length() - 1, 0)]\n"
-                           "        || msg['PD1'][0] || msg['PID'][0] || msg['MSH']"_s;
+                                            "        || msg['PD1'][0] || msg['PID'][0] || msg['MSH']"_s;
     return u"if (msg['%1'].length() == 0)\n    createSegmentAfter('%1', %2);\n"_s.arg(name, before);
 }
 

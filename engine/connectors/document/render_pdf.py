@@ -7,6 +7,7 @@ one, and a string is text. With empty input, this only checks that the libraries
 
 Standard output receives the PDF or, with EX_DATAERR or EX_UNAVAILABLE, the reason for failure.
 """
+
 import base64
 import collections
 import importlib.util
@@ -123,9 +124,11 @@ def emulate_grid():
         if box.style["display"] != ("block", "grid"):
             return flex_children(box, children)
         return [
-            boxes.BlockBox.anonymous_from(box, [child])
-            if isinstance(child, boxes.InlineLevelBox)
-            else child
+            (
+                boxes.BlockBox.anonymous_from(box, [child])
+                if isinstance(child, boxes.InlineLevelBox)
+                else child
+            )
             for child in children
             if not isinstance(child, boxes.TextBox) or child.text.strip(" ")
         ]

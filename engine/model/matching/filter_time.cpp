@@ -71,11 +71,11 @@ std::optional<FilterTimeSpan> agoOf(const QString &text, const QDateTime &now)
     const qint64 count = match.captured(1).toLongLong();
     const QChar unit = match.captured(2)[0];
     const QDateTime then = unit == QLatin1Char('d') ? now.addDays(-count)
-        : unit == QLatin1Char('w')                  ? now.addDays(-7 * count)
-                                                    : now.addSecs(-count
-                                                                  * (unit == QLatin1Char('s')       ? 1
-                                                                         : unit == QLatin1Char('m') ? 60
-                                                                                                    : 3600));
+        : unit == QLatin1Char('w') ? now.addDays(-7 * count)
+                                   : now.addSecs(-count
+                                                 * (unit == QLatin1Char('s')       ? 1
+                                                        : unit == QLatin1Char('m') ? 60
+                                                                                   : 3600));
     return between(then, then);
 }
 

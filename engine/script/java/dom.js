@@ -468,10 +468,10 @@ const evaluated = (expression, item, namespaces) => {
     ];
 };
 const valueOf = ([kind, value]) =>
-    (kind === 'nodes'        ? (value.length ? String(value[0].type === types.DOCUMENT
-                                                          ? value[0].getDocumentElement().getTextContent()
-                                                          : value[0].getTextContent())
-                                             : '')
+    (kind === 'nodes' ? (value.length ? String(value[0].type === types.DOCUMENT
+                                                   ? value[0].getDocumentElement().getTextContent()
+                                                   : value[0].getTextContent())
+                                      : '')
          : kind === 'number' ? (Number.isInteger(value) ? String(value) : String(value))
                              : String(value));
 const asType = (result, type) => {

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks a workspace in a PostgreSQL database that is not in UTF-8."""
+
 import pathlib
 import sys
 import xml.etree.ElementTree as ET

@@ -251,7 +251,7 @@ private Q_SLOTS:
         // check weaker, but cannot make it fail.
         QTest::qSleep(500);
         allAreSent.count_down();
-        for (size_t i = 0; MllpClient & client : clients)
+        for (size_t i = 0; MllpClient &client : clients)
             QCOMPARE(client.receive(), QByteArray::number(i++));
     }
 
