@@ -26,8 +26,13 @@ set(CMAKE_POSITION_INDEPENDENT_CODE ON)
 add_compile_options($<$<CONFIG:RelWithDebInfo,Release>:-fno-semantic-interposition>)
 # Only some builds of GCC do this by default.
 add_link_options(LINKER:--as-needed)
-# The systems that run the packages have an older C++ library than the compiler's.
-add_link_options($<$<CONFIG:RelWithDebInfo,Release>:-static-libstdc++>)
+# Debian's C++ library is older than the compiler's, so the programs get a copy of that. Linking it
+# statically would put it beside the one that Qt loads, and the two would mix their locales.
+execute_process(COMMAND g++ -print-file-name=libstdc++.so.6
+    OUTPUT_VARIABLE compilers_library OUTPUT_STRIP_TRAILING_WHITESPACE COMMAND_ERROR_IS_FATAL ANY)
+set(CMAKE_BUILD_RPATH "${PROJECT_BINARY_DIR}/lib")
+set(MILLRACE_CXX_LIBRARY "${CMAKE_BUILD_RPATH}/libstdc++.so.6")
+configure_file("${compilers_library}" "${MILLRACE_CXX_LIBRARY}" COPYONLY)
 
 option(MILLRACE_TESTS "Build the tests" ON)
 option(MILLRACE_FUZZ "Build the fuzzers; needs clang, as the preset \"fuzz\" has it" OFF)

@@ -41,6 +41,7 @@ add_notice hl7v2-dictionary resources/hl7/names.LICENSE
 quickjs_notice=$(cached MILLRACE_QUICKJS)/LICENSE
 [ -f "$quickjs_notice" ] || quickjs_notice=/usr/share/doc/libquickjs/copyright
 add_notice QuickJS "$quickjs_notice"
+add_notice "libstdc++ of GCC" - <<<"GPL-3.0-or-later with the GCC Runtime Library Exception 3.1. The source is at https://gcc.gnu.org."
 for package in libcli11-dev libvalijson-dev nlohmann-json3-dev libdtl-dev; do
     add_notice "$package" "/usr/share/doc/$package/copyright"
 done

@@ -19,6 +19,8 @@ case $(uname -m) in
     x86_64) flags+=(-fcf-protection) ;;
     aarch64) flags+=(-mbranch-protection=standard) ;;
 esac
+# Printing a BigInt such as 2 ** 63 counts the leading zeros of 0, which that function leaves undefined.
+flags+=('-D__builtin_clzll(x)=__builtin_clzg((unsigned long long)(x), 64)')
 stamp="$wanted ${flags[*]}" # A library that was built in another way is built again.
 
 have=$(dpkg-query -W -f '${Version}' libquickjs 2>/dev/null || true)

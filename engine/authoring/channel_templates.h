@@ -21,6 +21,7 @@ struct ChannelRecipe
     QString destinationName = {};
     /// Values by their path below `<channel>`.
     std::vector<std::pair<QByteArray, QByteArray>> settings = {};
+    QByteArray openKey = {}; ///< The connector's setting that the user has to choose, if any.
 
     /// Returns whether the source has a port.
     bool listens() const;

@@ -123,6 +123,8 @@ PropertyTree &appendDestination(PropertyTree &document, const QString &name,
 void applySettingRules(const PropertyTree &document, PropertyTree &connector,
                        const std::vector<SettingRule> &rules)
 {
+    if (rules.empty())
+        return;
     const ConnectorTypeInfo *type = typeOfElement(connector);
     MILLRACE_CHECK(type);
     const PropertyTree *source = document.child("sourceConnector");

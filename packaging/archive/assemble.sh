@@ -16,7 +16,7 @@
 
 system=/usr/lib/x86_64-linux-gnu
 # The system's Java and its display and font settings may need later versions of these than ours.
-fallback='^lib(stdc\+\+|gcc_s|z|fontconfig|freetype|harfbuzz|graphite2|expat|png16|brotli.*|X.*|xcb.*|wayland-.*|E?GL.*|OpenGL)\.so'
+fallback='^lib(gcc_s|z|fontconfig|freetype|harfbuzz|graphite2|expat|png16|brotli.*|X.*|xcb.*|wayland-.*|E?GL.*|OpenGL)\.so'
 
 # bundle FOLDER FILE…: copies files or folders of this machine, and remembers them for the notices.
 bundle() {
@@ -29,6 +29,7 @@ add_programs() {
     local program
     mkdir -p "$top"/{bin,glibc,lib,libexec,share/doc}
     mv "$work"/installed/usr/bin/* "$top/libexec/"
+    mv "$work/installed/usr/lib/millrace/libstdc++.so.6" "$top/lib/"
     mv "$work"/installed/usr/share/{applications,bash-completion,icons,man,zsh} "$top/share/"
     mv "$work/installed/usr/share/doc/millrace" "$top/share/doc/"
     # With our glibc, the running program is its loader, so the folder "glibc" is searched instead.
@@ -77,10 +78,12 @@ add_plugins_and_data() {
 
 add_libraries() {
     local needed library
-    needed=$(find "$top"/{libexec/millrace*,lib,modules,plugins} -type f -exec env -u LD_PRELOAD ldd {} +)
+    needed=$(find "$top"/{libexec/millrace*,lib,modules,plugins} -type f -exec env -u LD_PRELOAD LD_LIBRARY_PATH="$top/lib" ldd {} +)
     if grep 'not found' <<<"$needed"; then fail "a library is missing on this machine"; fi
     while read -r library; do
-        if [ "$(package_of "$(realpath "$library")")" = libc6:amd64 ]; then
+        if [[ $library == "$top"/* ]]; then
+            continue
+        elif [ "$(package_of "$(realpath "$library")")" = libc6:amd64 ]; then
             bundle glibc "$library"
         elif [[ ${library##*/} =~ $fallback ]]; then
             bundle fallback "$library"

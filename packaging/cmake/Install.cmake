@@ -5,11 +5,13 @@ include(GNUInstallDirs)
 
 set(linux_files "${PROJECT_SOURCE_DIR}/packaging/linux")
 
-# Installs `program` with its man page, shell completion, documentation and examples.
+# Installs `program` with its C++ library, man page, shell completion, documentation and examples.
 function(millrace_install_program component program)
     set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME ${component})
     set(data "${CMAKE_INSTALL_DATADIR}")
+    set_target_properties(${program} PROPERTIES INSTALL_RPATH "$ORIGIN/../lib/${program}")
     install(TARGETS ${program} COMPONENT ${component})
+    install(FILES "${MILLRACE_CXX_LIBRARY}" DESTINATION lib/${program})
     install(FILES "${linux_files}/completion.bash"
         DESTINATION "${data}/bash-completion/completions" RENAME ${program})
     install(FILES "${linux_files}/completion.zsh"
@@ -25,6 +27,7 @@ endfunction()
 
 set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME Desktop)
 millrace_install_program(Desktop millrace)
+set_target_properties(millrace-render PROPERTIES INSTALL_RPATH "$ORIGIN/../lib/millrace")
 install(TARGETS millrace-render COMPONENT Desktop)
 install(FILES "${linux_files}/millrace.desktop" DESTINATION "${CMAKE_INSTALL_DATADIR}/applications")
 install(FILES "${linux_files}/millrace.svg"

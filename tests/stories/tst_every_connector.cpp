@@ -395,9 +395,11 @@ class TestEveryConnector : public QObject
         if (!SimulatedUser::expect(QString::fromUtf8(key), [&] { return (*pane)->goTo(key); }))
             return false;
 
-        if (key.endsWith("/queueEnabled"))
+        if (key.endsWith("/queueEnabled")) {
+            const QString part = text == u"never" ? QString() : u"."_s + text;
             return m_user->click(
-                qPrintable(u"field.properties/%1.%2"_s.arg(QLatin1String(key), text)));
+                qPrintable(u"field.properties/%1%2"_s.arg(QLatin1String(key), part)));
+        }
 
         QWidget *editor = QApplication::focusWidget();
         if (qobject_cast<QCheckBox *>(editor))
@@ -516,7 +518,8 @@ private Q_SLOTS:
         QVERIFY(enter("transformer/inboundDataType", u"DICOM"_s));
         QCOMPARE(m_user->see<MessageBar>("followUpNotice")->text().section(u'?', 1).trimmed(),
                  u"Destination 1 · Template: ${DICOMMESSAGE}\nDestination 1 · Binary data: On\n"
-                 "Destination 1 · File exists: Error\nAttachment handler: DICOM"_s);
+                 "Destination 1 · File name: ${SYSTIME}-${message.messageId}.dcm\n"
+                 "Attachment handler: DICOM"_s);
         m_user->keepScreen("offer");
         QVERIFY(m_user->clickLink(u"Change"_s) && m_user->openSection({u"Destinations"_s}));
         QVERIFY(m_user->see<QCheckBox>("field.properties/binary")->isChecked());

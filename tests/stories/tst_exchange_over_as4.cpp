@@ -214,7 +214,7 @@ private:
         CountingUser &user = side.user;
         QVERIFY(user.push("rail.as4") && user.push("emptyStateButton"));
         QVERIFY(user.fill("name", u"Images"_s)
-                && user.pick("policy", u"Signed and encrypted, split and join"_s));
+                && user.pick("policy", u"Encrypted, split and join"_s));
         QVERIFY(direction.isEmpty() || user.pick("direction", direction));
         user.keepScreen("as4-1-new-profile");
         QVERIFY(user.fill("own.id", side.party));
@@ -260,9 +260,13 @@ private:
 
     void expectArrival(const QString &name, const QByteArray &digest)
     {
-        const QString path = m_archive->folder(u"out/as4-listener/"_s + name);
-        QTRY_COMPARE_WITH_TIMEOUT(QFileInfo(path).size(), 120 << 20, pollTimeoutMs);
-        QCOMPARE(digestOf(path), digest);
+        const auto file = [&] {
+            return QDir(m_archive->folder(u"out/as4-listener"_s), u"*-"_s + name)
+                .entryInfoList()
+                .value(0);
+        };
+        QTRY_COMPARE_WITH_TIMEOUT(file().size(), 120 << 20, pollTimeoutMs);
+        QCOMPARE(digestOf(file().filePath()), digest);
         QTRY_VERIFY_WITH_TIMEOUT(m_hospital->newestTransfer().contains(u"Acknowledged|3 / 3"),
                                  pollTimeoutMs);
     }

@@ -113,7 +113,8 @@ private:
     {
         QByteArrayList controlIds;
         for (int id = first; id <= last; ++id) {
-            QFile file(u"%1/out/lab/Example lab-%2.hl7"_s.arg(engine().dataDir()).arg(id));
+            const QDir lab(engine().dataDir() + u"/out/lab"_s, u"*-%1.hl7"_s.arg(id));
+            QFile file(lab.entryInfoList().value(0).filePath());
             const QByteArray message = file.open(QIODevice::ReadOnly) ? file.readAll() : "";
             if (message.toUpper().contains(patient))
                 controlIds << message.split('|').value(9);

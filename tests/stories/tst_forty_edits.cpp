@@ -87,6 +87,7 @@ void tst_FortyEdits::editTheSource()
         m_person->write("field.properties/listenerConnectorProperties/host", u"localhost"_s)));
     QVERIFY(isStep(m_person->choose("field.properties/sourceConnectorProperties/responseVariable",
                                     u"Auto-generate (before processing)"_s)));
+    QVERIFY(m_person->clickTab("connectorTabs", u"Connection"_s));
     QVERIFY(isStep(m_person->click("field.properties/keepConnectionOpen")));
 }
 

@@ -177,8 +177,9 @@ private Q_SLOTS:
         ChannelService &channels = workspace.engine().channels();
         ChannelConfig saved = *channels.channelConfig(channels.snapshots().front().id);
         saved.document.set("exportData/metadata/userId", "1"); // As if it came from OIE.
+        // The portability warnings are only about the starting values that OIE lacks.
         for (const ChannelProblem &problem : channels.checkChannel(saved).result())
-            QFAIL(qPrintable(problem.sentence())); // Includes portability warnings.
+            QVERIFY2(problem.sentence().contains(u"OIE ignores"), qPrintable(problem.sentence()));
 
         m_user->window()->navigateTo(targetForMessage(saved.id, 2));
         QVERIFY(waitForIdle());

@@ -69,7 +69,8 @@ private Q_SLOTS:
         QVERIFY(user.see("filterLine"));
         keepFrame("stages");
 
-        QFile atLab(workspace.engine().dataDir() + u"/out/lab/Example lab-6.hl7"_s);
+        const QDir lab(workspace.engine().dataDir() + u"/out/lab"_s, u"*-6.hl7"_s);
+        QFile atLab(lab.entryInfoList().value(0).filePath());
         QVERIFY(atLab.open(QIODevice::ReadOnly));
         const QByteArray received = atLab.readAll();
         QVERIFY(admission.content.contains("5550101"));

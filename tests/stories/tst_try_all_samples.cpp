@@ -354,6 +354,7 @@ private Q_SLOTS:
         PropertyTree &writer = *connectorElement(tree, 1)->child("properties");
         writer.set("host", m_workspace->engine().dataDir().toUtf8() + "/out");
         writer.set("outputPattern", "all.hl7");
+        writer.set("errorOnExists", "false");
         writer.set("template", "${message.encodedData}");
         start(tree);
         receive(admission("Older"));

@@ -40,7 +40,9 @@ QByteArray billingChannel(const QString &folder)
 msg['MSH']['MSH.10']['MSH.10.1'] = UUIDGenerator.getUUID();
 // More
 </script></com.mirth.connect.plugins.javascriptstep.JavaScriptStep></elements>)");
-    return xml.replace("-${message.messageId}", "")
+    return xml.replace("${SYSTIME}-${message.messageId}", "charges")
+        .replace("<errorOnExists>true", "<errorOnExists>false")
+        .replace("<temporary>true", "<temporary>false")
         .replace("<outputAppend>false", "<outputAppend>true");
 }
 

@@ -118,6 +118,8 @@ def plugins(**elements):
 
 def with_choices(words):
     """Adds the option that keeps everything, if a command must be told and `words` do not say."""
+    if not words:
+        return words
     if words[0] == "backup":
         options = "--with-key", "--without-key"
     elif words[0] == "export":

@@ -73,6 +73,16 @@ Result<JavaVM *> createJvm(const QString &library)
                          "-Xlog:jni*=off", // It would warn of preventExit() on standard output.
                          "-XX:+DisplayVMOutputToStderr"};
 
+    // These are the limits of Java 17. Later ones refuse XML that OIE reads, such as 101 levels.
+    for (const QByteArray limit :
+         {"elementAttributeLimit=10000", "entityExpansionLimit=64000",
+          "entityReplacementLimit=3000000", "maxElementDepth=0", "maxGeneralEntitySizeLimit=0",
+          "maxParameterEntitySizeLimit=1000000", "totalEntitySizeLimit=50000000"}) {
+        const bool isChosen = qgetenv("JAVA_TOOL_OPTIONS").contains(limit.split('=').front());
+        if (!isChosen)
+            texts << "-Djdk.xml." + limit;
+    }
+
     // OIE opens these packages, so channels may use their hidden classes.
     for (const char *package : {"java.lang", "java.lang.reflect", "java.math", "java.net",
                                 "java.security", "java.security.cert", "java.text", "java.util",

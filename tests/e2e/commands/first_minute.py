@@ -93,6 +93,8 @@ def examples_and_templates_have_no_problems(box):
         values = {"--port": reserve_port(), "--folder": box.folder / name}
         values["--to"] = f"127.0.0.1:{reserve_port()}"
         options = [f"{key}={value}" for key, value in values.items() if key in help]
+        if name == "file-to-as4":
+            options.append("--set-destination=exchangeProfile=Example: to archive")
         box.run("create-channel", name, "--name", name, *options)
     found = [(each["channel"], each["code"]) for each in box.json("validate")]
     # These two templates leave a step to the user.

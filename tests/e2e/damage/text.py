@@ -494,6 +494,7 @@ def each_message_arrives_right_or_fails_with_the_cause(box):
                 *ids,
                 "--process-again",
                 "--overwrite",
+                "--include=possibly-replaced",
                 code=None,
                 timeout=900,
             )

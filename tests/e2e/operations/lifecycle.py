@@ -281,22 +281,24 @@ def halt_cancels_a_query(w):
     w.halt("a")
     assert w.status("a")["sent"] == 0
     until(
-        lambda: "Script Database" not in w.output("status", "--threads"),
+        lambda: "Database Driver" not in w.output("status", "--threads"),
         "the query to end",
         PATIENCE,
     )
 
 
 @check
-def halt_leaves_a_silent_database_behind(w):
+def halt_hangs_up_on_a_silent_database(w):
     with socket.create_server(("127.0.0.1", 0)) as server:
         server.settimeout(PATIENCE)
         w.add_channel("a", connect(f"jdbc:postgresql://127.0.0.1:{server.getsockname()[1]}/db"))
         w.start()
         w.start_send("a")
-        with server.accept()[0]:
+        with server.accept()[0] as connection:
             w.halt("a")
-            assert "Script Database" in w.output("status", "--threads")
+            connection.settimeout(PATIENCE)
+            while connection.recv(4096):
+                pass
             assert w.end() == 0
 
 

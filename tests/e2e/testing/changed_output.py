@@ -57,17 +57,16 @@ def a_receiver_that_has_the_output_already_is_not_listed(box):
     accept(*peers)
     box.serve(channel(box, peers))
     box.send_all("out", ["1"])
-    box.serve(channel(box, peers, step="msg += '?';"))  # A bad deployment.
-    box.send_all("out", ["2"])
 
     def listed(edited):
         (report,) = box.json("check-history", "--channel-file", edited, "--json", code=None)
         return report["outputChangedByDestination"]
 
-    expect(listed(channel(box, peers)), {"1": [2], "2": []})
-    box.serve(channel(box, peers))
     expect(listed(channel(box, peers, socketTimeout=1234)), {"1": [], "2": []})
     expect(listed(channel(box, peers, rule="return false;")), {"1": [], "2": []})
+    box.serve(channel(box, peers, step="msg += '?';"))  # A bad deployment.
+    box.send_all("out", ["2"])
+    expect(listed(channel(box, peers)), {"1": [2], "2": []})
 
 
 if __name__ == "__main__":

@@ -41,7 +41,7 @@ private Q_SLOTS:
                 authoring::builtInFile(u":/examples/%1.xml"_s.arg(name))));
             QVERIFY(channel.encryption.content && channel.encryption.attachments
                     && channel.encryption.customMetaData);
-            QCOMPARE(unsafeSettingsOf(channel.source), QByteArrayList());
+            QCOMPARE(unsafeSettingsOf(channel.source).join(), QByteArray());
             for (const ConnectorConfig &destination : channel.destinations)
                 QCOMPARE(unsafeSettingsOf(destination), QByteArrayList());
         }

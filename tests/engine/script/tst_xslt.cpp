@@ -135,6 +135,15 @@ private Q_SLOTS:
         QCOMPARE(stepResult(body, "<a/>", ClassPath()), u"ff"_s);
     }
 
+    void theJvmReadsWhatJava17Does()
+    {
+        const QByteArray text = QByteArray("&amp;").repeated(150'000);
+        const QByteArray source = QByteArray("<a>").repeated(150) + text
+            + QByteArray("</a>").repeated(150);
+        QCOMPARE(stepResult("<xsl:value-of select='string-length(.)'/>", source, ClassPath()),
+                 u"150000"_s);
+    }
+
     void theJvmLoadsNoExternalEntity()
     {
         QCOMPARE(stepResult("[<xsl:value-of select='a'/>]",

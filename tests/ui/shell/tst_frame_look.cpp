@@ -116,7 +116,6 @@ ChannelId tst_FrameLook::addQueue()
         MILLRACE_CHECK(xml.contains(before));
         xml.replace(before, after);
     };
-    put("<queueEnabled>false</queueEnabled>", "<queueEnabled>true</queueEnabled>");
     put("<deployScript>return;</deployScript>",
         "<deployScript>globalMap.put('patients', ['Ann', {id: 7}]); globalChannelMap.put('ward', "
         "'&lt;ward&gt;&lt;bed&gt;3&lt;/bed&gt;&lt;/ward&gt;'); return;</deployScript>");

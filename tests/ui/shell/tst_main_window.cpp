@@ -321,7 +321,7 @@ void tst_MainWindow::exampleQueuesWhileTheLabIsStopped()
     QTRY_COMPARE_WITH_TIMEOUT(channel(u"ADT example"_s)->statistics.current.queued, 20,
                               pollTimeoutMs);
     QVERIFY(waitForIdle());
-    QVERIFY(QFile::exists(m_workspace->engine().dataDir() + u"/out/archive/25.hl7"_s));
+    QCOMPARE(QDir(m_workspace->engine().dataDir() + u"/out/archive"_s, u"*-25.hl7"_s).count(), 1u);
     QCOMPARE(channel(u"ADT example"_s)->statistics.current.received, 25);
 
     click(find<QAbstractButton>("exampleThreads"));
@@ -405,7 +405,7 @@ void tst_MainWindow::allExamplesRunTogether()
         QVERIFY(running->statistics.current.sent >= 5);
     }
     QVERIFY(QFile::exists(m_workspace->engine().dataDir() + u"/out/millrace-example.db"_s));
-    QVERIFY(QFile::exists(m_workspace->engine().dataDir() + u"/out/fhir/patient-5.json"_s));
+    QCOMPARE(QDir(m_workspace->engine().dataDir() + u"/out/fhir"_s, u"*-5.json"_s).count(), 1u);
 }
 
 void tst_MainWindow::templateByKeyboard()

@@ -653,10 +653,12 @@ private Q_SLOTS:
     {
         ExampleWindow window;
         QVERIFY(window.open(u"channel"_s, {u"summary"_s}));
-        QVERIFY(editExample(window, [](PropertyTree &document) {
-            connectorElement(document, 1)
-                ->set("properties/destinationConnectorProperties/queueEnabled", "true");
-        }));
+        const auto setQueue = [&window](const char *isOn) {
+            return editExample(window, [isOn](PropertyTree &document) {
+                connectorElement(document, 1)
+                    ->set("properties/destinationConnectorProperties/queueEnabled", isOn);
+            });
+        };
         auto *slider = window.find<QSlider>("storageSlider");
         const auto place = [&] { return QRect(slider->mapTo(&*window, QPoint()), slider->size()); };
         for (int height = 840; height <= 1000; height += 20) {
@@ -665,7 +667,9 @@ private Q_SLOTS:
             QVERIFY(waitForIdle());
             const QRect before = place();
             slider->setValue(2);
-            QVERIFY(waitForIdle() && window.find("storageBar"));
+            QVERIFY(waitForIdle());
+            QCOMPARE(place(), before);
+            QVERIFY(setQueue("true") && waitForIdle() && window.find("storageBar"));
             QCOMPARE(place(), before);
         }
     }

@@ -199,7 +199,7 @@ void ChannelMaker::makeFromTemplate(int templateIndex, const TemplateValues &val
     prepareFolder(values.folder, [this, chosen, xml = writeProperties(channel)] {
         if (chosen.isBlank || chosen.unfinishedConnector)
             openWhenStored(m_channelService.importXml(xml), chosen.unfinishedConnector,
-                           chosen.unfinishedKey);
+                           authoring::channelRecipe(chosen.recipe).openKey);
         else
             make(xml);
     });

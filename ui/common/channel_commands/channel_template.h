@@ -30,7 +30,6 @@ struct ChannelTemplate
     /// If set, the channel is not deployed, but opened at this connector, which needs an address,
     /// or the name of a queue or an exchange profile.
     std::optional<MetaDataId> unfinishedConnector = {};
-    QByteArray unfinishedKey = {}; ///< That setting, which gets the focus.
     bool readsFiles = false; ///< Needs a folder of its own, whose files it takes.
 };
 

@@ -795,8 +795,11 @@ void MessagePanes::setSearch(const ContentSearch &search)
 void MessagePanes::updateSearch()
 {
     const QString text = m_findBar->text();
-    m_search = std::make_shared<const ContentSearch>(
-        text.isEmpty() ? m_filterSearch : ContentSearch({ContentCondition{text}}, {}));
+    if (text.isEmpty())
+        m_search = std::make_shared<const ContentSearch>(m_filterSearch);
+    else
+        m_search = std::make_shared<const ContentSearch>(
+            ContentSearch({ContentCondition{text}}, {}));
     for (ContentPane *pane : m_panes)
         pane->setSearch(m_search);
 }

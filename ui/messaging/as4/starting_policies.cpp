@@ -14,7 +14,7 @@ std::vector<as4::Policy> offeredPolicies(const std::vector<as4::Policy> &stored)
     onlySigned.security.encrypts = false;
 
     as4::Policy split = encrypted;
-    split.name = As4Text::tr("Signed and encrypted, split and join");
+    split.name = As4Text::tr("Encrypted, split and join");
     split.fileSize.splits = true;
     split.receipts.reply = as4::ReplyPattern::Callback;
     split.compressesPayloads = false; // Most large files are compressed already.

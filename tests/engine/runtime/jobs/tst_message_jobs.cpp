@@ -282,7 +282,8 @@ void TestMessageJobs::cancelsAnUnfinishedJobOfOnlyChanged()
         QCOMPARE(job.state, ReprocessJob::State::Canceled);
         QVERIFY(job.reason.contains(u"--only-changed"));
     }
-    QCOMPARE(need(m_engine->messages().resumeReprocessing(1, {}).result()).done, 0);
+    const auto resumed = m_engine->messages().resumeReprocessing(1, {}).result();
+    QVERIFY(!resumed && resumed.error().message.contains(u"nothing left"));
     QCOMPARE(ids().size(), 3u);
 }
 

@@ -179,7 +179,7 @@ private Q_SLOTS:
 
         m_document->undoStack()->redo();
         changeInbound(u"HL7V2"_s);
-        QCOMPARE(fileSettings(), "${message.encodedData} false true false");
+        QCOMPARE(fileSettings(), "${message.encodedData} false false true");
         QCOMPARE(settings(0, {"binary"}), "false");
         QCOMPARE(m_document->channel().attachmentHandler.type, u"None"_s);
     }
@@ -191,7 +191,7 @@ private Q_SLOTS:
         changeConnector(1, u"TCP Sender"_s);
         changeConnector(1, u"File Writer"_s); // Coming back does not make it new.
         changeConnector(0, u"DICOM Listener"_s);
-        QCOMPARE(fileSettings(), "${message.encodedData} false true false");
+        QCOMPARE(fileSettings(), "${message.encodedData} false false true");
         QCOMPARE(m_document->channel().attachmentHandler.type, u"None"_s);
         QVERIFY(hasProblem("binary-as-text/write"_code));
 
@@ -207,7 +207,7 @@ private Q_SLOTS:
     void whatTheUserHasEnteredStays()
     {
         changeConnector(1, u"File Writer"_s);
-        set(1, "properties/outputAppend", "false");
+        set(1, "properties/errorOnExists", "false");
         for (const char *isBinary : {"true", "false"}) {
             set(1, "properties/binary", isBinary);
             QCOMPARE(settings(1, {"outputAppend", "errorOnExists"}), "false false");
@@ -349,6 +349,7 @@ private Q_SLOTS:
         });
         changeConnector(0, u"Database Reader"_s);
         set(0, "properties/select", query);
+        set(0, "properties/updateMode", "1");
         QCOMPARE(connector(0).transformer.inbound.name, u"XML"_s);
         QByteArrayList names;
         const PropertyTree row = require(
@@ -384,7 +385,7 @@ private Q_SLOTS:
         QFETCH(bool, isFound);
         changeConnector(0, u"File Reader"_s);
         for (const QByteArray &pair :
-             values.prepend("host=/in afterProcessingAction=MOVE ").split(' '))
+             values.prepend("host=/in moveToDirectory= moveToFileName= ").split(' '))
             set(0, "properties/" + pair.split('=').front(), pair.split('=').back());
         QCOMPARE(hasProblem("file-read-again"_code), isFound);
     }

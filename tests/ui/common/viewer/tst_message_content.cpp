@@ -438,7 +438,8 @@ void tst_MessageContent::colours()
     authoring::syntaxSpans(u"PID|1^2"_s, TextKind::Hl7, LineState::Normal, {}, &spans);
     QCOMPARE(spans.size(), size_t(3));
     QCOMPARE(spans[0].length, 3);
-    const Tokens &tokens = Tokens::of(QPalette());
+    const QPalette palette;
+    const Tokens &tokens = Tokens::of(palette);
     QCOMPARE(spanFormat(spans[0], tokens).foreground().color(), tokens[Token::CodeKeyword]);
     QCOMPARE(spanFormat(spans[1], tokens).foreground().color(), tokens[Token::Text2]);
     QCOMPARE(spans[2].start, 5);

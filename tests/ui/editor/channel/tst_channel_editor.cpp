@@ -307,8 +307,10 @@ private Q_SLOTS:
         row("File Writer", "maxIdleTime", "scheme=FTP keepConnectionOpen=false",
             "keepConnectionOpen=true");
         row("File Writer", "charsetEncoding", "binary=true", "binary=false");
-        row("File Reader", "errorMoveToDirectory", "", "errorReadingAction=MOVE");
-        row("File Reader", "errorMoveToFileName", "", "errorResponseAction=MOVE");
+        row("File Reader", "errorMoveToDirectory", "errorReadingAction=NONE",
+            "errorReadingAction=MOVE");
+        row("File Reader", "errorMoveToFileName", "errorReadingAction=NONE",
+            "errorResponseAction=MOVE");
         row("TCP Listener", "listenerConnectorProperties/port", "serverMode=false",
             "overrideLocalBinding=true");
         row("TCP Listener", "listenerConnectorProperties/port", "serverMode=false",

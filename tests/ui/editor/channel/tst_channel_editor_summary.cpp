@@ -248,15 +248,15 @@ private Q_SLOTS:
     void aConflictShowsTwoWaysOut()
     {
         const MetaDataId id = channel().destinations.front().metaDataId;
+        auto *bar = child<MessageBar>("storageBar");
+        child<QSlider>("storageSlider")->setValue(2);
+        QVERIFY(!bar->isVisible());
         edit([id](PropertyTree &document) {
             connectorElement(document, id)
                 ->set("properties/destinationConnectorProperties/queueEnabled", "true");
             connectorElement(document, id)
                 ->set("properties/destinationConnectorProperties/sendFirst", "true");
         });
-        auto *bar = child<MessageBar>("storageBar");
-        QVERIFY(!bar->isVisible());
-        child<QSlider>("storageSlider")->setValue(2);
         QVERIFY(bar->isVisible());
         QVERIFY2(bar->text().contains(u"Raw does not support a destination queue."_s),
                  qPrintable(bar->text()));
@@ -298,15 +298,15 @@ private Q_SLOTS:
         QCOMPARE(meter.cost().measuredMessages, 1);
     }
 
-    void encryptionIsSwitchedOnAndUndone()
+    void encryptionIsSwitchedOffAndUndone()
     {
         child<QCheckBox>("encryptData")->click();
         child<QCheckBox>("encryptCustomMetaData")->click();
-        QVERIFY((channel().encryption == EncryptionSettings{true, false, true}));
+        QVERIFY((channel().encryption == EncryptionSettings{false, true, false}));
         child<QCheckBox>("encryptAttachments")->click();
-        QVERIFY(channel().encryption.attachments);
+        QVERIFY(!channel().encryption.attachments);
         m_document->undoStack()->undo();
-        QVERIFY(!child<QCheckBox>("encryptAttachments")->isChecked());
+        QVERIFY(child<QCheckBox>("encryptAttachments")->isChecked());
     }
 
     void saysThatNothingIsArchived()

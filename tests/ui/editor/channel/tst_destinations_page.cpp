@@ -920,7 +920,8 @@ private Q_SLOTS:
                              8081);
             tree.set("sourceConnector/properties/listenerConnectorProperties/host", "0.0.0.0");
         }));
-        QVERIFY(window().open(u"channel"_s, {u"source"_s}) && isInSight(u"wsdlAddress"_s));
+        QVERIFY(window().open(u"channel"_s, {u"source"_s, u"serviceName"_s})
+                && isInSight(u"wsdlAddress"_s));
         QVERIFY(edit(
             [](PropertyTree &tree) { tree.set("sourceConnector/properties/serviceName", "Lab"); }));
         QCOMPARE(window().find<QLabel>("wsdlAddress")->text(),

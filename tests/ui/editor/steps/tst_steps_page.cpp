@@ -926,6 +926,8 @@ private Q_SLOTS:
         QVERIFY(!m_document->isModified());
         const QList<QAction *> commands = find<QToolButton>("sampleType")->menu()->actions();
         commands[commands.size() - 2]->trigger();
+        QVERIFY(waitForIdle() && !m_document->isModified());
+        find<QAbstractButton>("keepPatientData")->click();
         QCOMPARE(m_document->channel().source.transformer.inboundTemplate, sample);
         // What a destination gets is what the source encoded.
         const auto stored = await(m_workspace->engine().messages().loadMessage(m_id, 1));

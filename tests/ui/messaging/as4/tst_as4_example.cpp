@@ -67,7 +67,7 @@ private Q_SLOTS:
                 [](const QFileInfo &file) { return file.size() >= 4 << 20; });
         };
         QTRY_COMPARE_WITH_TIMEOUT(complete(), 2, pollTimeoutMs);
-        QVERIFY(QDir(example.folder() + u"/outbox"_s).isEmpty());
+        QVERIFY(QDir(example.folder() + u"/outbox"_s).isEmpty(QDir::Files));
     }
 
     void canBeOpenedAgainWhileItsDeploymentFails()

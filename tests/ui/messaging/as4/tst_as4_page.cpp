@@ -312,7 +312,7 @@ private Q_SLOTS:
         open(u"profiles"_s);
         QCOMPARE(emptyStates(), QStringList{u"No exchange profiles yet"_s});
         run("newProfile");
-        find<QComboBox>("policy")->setCurrentText(u"Signed and encrypted, split and join"_s);
+        find<QComboBox>("policy")->setCurrentText(u"Encrypted, split and join"_s);
         const auto missing = [this] {
             return QTextDocumentFragment::fromHtml(find<QLabel>("formMissing")->text())
                 .toPlainText()
