@@ -95,7 +95,7 @@ void addHttpGiveUpSettings(ConnectorType &type)
 void addNackSetting(ConnectorType &type)
 {
     const QByteArray key = RetrySettings::failsOnNackKey;
-    type.optionalElements.push_back({key.left(key.lastIndexOf('/')), key, {}});
+    type.optionalElements.push_back({key.left(key.lastIndexOf('/')), key, {"true"}});
     type.properties.push_back(
         {.key = key,
          .kind = PropertyKind::Flag,

@@ -210,7 +210,7 @@ void addOutdatedServerSetting(ConnectorType &type, const SettingCondition &isSer
     }
 
     const QByteArray key = outdatedServerKey;
-    type.optionalElements.push_back({key.left(key.lastIndexOf('/')), key, {}});
+    type.optionalElements.push_back({key.left(key.lastIndexOf('/')), key, {"true"}});
     type.properties.push_back(
         {.key = key,
          .kind = PropertyKind::Flag,

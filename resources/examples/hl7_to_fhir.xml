@@ -8,7 +8,11 @@
     <metaDataId>0</metaDataId>
     <name>sourceConnector</name>
     <properties version="4.5.2" class="com.mirth.connect.connectors.http.HttpReceiverProperties">
-      <pluginProperties></pluginProperties>
+      <pluginProperties>
+        <millrace.RequestEncoding>
+          <name>AS_DECLARED</name>
+        </millrace.RequestEncoding>
+      </pluginProperties>
       <listenerConnectorProperties version="4.5.2">
         <host>127.0.0.1</host>
         <port>8090</port>

@@ -104,12 +104,10 @@ function transformOnJvm(source, stylesheet, factory) {
         const Custom = kit.jvm().findClass(factory);
         factory = Custom ? TransformerFactory.newInstance(factory, kit.jvm().classLoader()) : null;
     }
-    if (!factory) {
-        factory = TransformerFactory.newInstance();
-        // Since Java 24, the JDK's processor calls Java only on request.
-        if (factory.getClass().getName().startsWith('com.sun.org.apache.xalan.'))
-            factory.setFeature('jdk.xml.enableExtensionFunctions', true);
-    }
+    factory ??= TransformerFactory.newInstance();
+    // Since Java 24, the JDK's processor calls Java only on request.
+    if (String(factory.getClass().getName()).startsWith('com.sun.org.apache.xalan.'))
+        factory.setFeature('jdk.xml.enableExtensionFunctions', true);
     // The source is message data, which must not make the parser read files or URLs.
     const parsers = javax.xml.parsers.SAXParserFactory.newInstance();
     parsers.setNamespaceAware(true);

@@ -504,8 +504,9 @@ QStringList tst_FrameLook::flaws() const
     static const QRegularExpression word(u"\\p{L}{3}"_s);
     const auto look = [&flaws](const QString &where, const QString &text) {
         // Names of channels, keys and what the user typed are data.
-        static const QStringList data{u"Waiting"_s,  u"D1 File"_s, u"Ctrl"_s,    u"Alt"_s,
-                                      u"Millrace"_s, u"/"_s,       u"text.txt"_s};
+        static const QStringList data{u"Waiting"_s,  u"D1 File"_s,  u"Ctrl"_s,
+                                      u"Alt"_s,      u"Millrace"_s, u"/"_s,
+                                      u"text.txt"_s, u"SOURCE"_s,   u"TYPE"_s};
         const bool isData = std::any_of(
             data.begin(), data.end(), [&text](const QString &name) { return text.contains(name); });
         if (text.contains(word) && !text.contains(QChar(0x27E6)) && !isData)

@@ -53,7 +53,11 @@ protected:
                 scaled(formTabHeight, this)};
     }
 
-    QSize minimumTabSizeHint(int tab) const override { return tabSizeHint(tab); }
+    // If room is short, a mark uses the gap before the next title.
+    QSize minimumTabSizeHint(int tab) const override
+    {
+        return tabSizeHint(tab) - QSize(scaled(8, this), 0);
+    }
 
     // The wheel scrolls the form.
     void wheelEvent(QWheelEvent *event) override { event->ignore(); }
@@ -221,7 +225,7 @@ FormTabs::FormTabs(QWidget *lead, QWidget *parent)
     m_addressLine->addStrut(scaled(formTabHeight, this));
     m_addressLine->setSpacing(scaled(12, this));
     m_addressLine->addWidget(lead, 0, Qt::AlignTop | Qt::AlignLeft);
-    m_bar->raise(); // A page is entered at its first child, which must be `lead`.
+    setTabOrder(lead, m_bar); // A stack of pages enters one at the start of this chain.
     m_lines->setSpacing(scaled(4, this));
 
     connect(m_bar, &QTabBar::currentChanged, this, [this](int tab) {

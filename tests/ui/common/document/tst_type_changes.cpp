@@ -214,9 +214,7 @@ private Q_SLOTS:
         }
         set(1, "properties/outputAppend", "true");
         set(1, "properties/binary", "true");
-        QCOMPARE(settings(1, {"outputAppend", "errorOnExists"}), "false true");
-        set(1, "properties/errorOnExists", "false");
-        set(1, "properties/outputAppend", "true");
+        QCOMPARE(settings(1, {"outputAppend", "errorOnExists"}), "true false");
         set(1, "properties/outputPattern", "report.pdf");
         QVERIFY(hasProblem("appended-binary-data"_code));
 

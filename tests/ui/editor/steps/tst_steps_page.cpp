@@ -928,6 +928,7 @@ private Q_SLOTS:
         commands[commands.size() - 2]->trigger();
         QVERIFY(waitForIdle() && !m_document->isModified());
         find<QAbstractButton>("keepPatientData")->click();
+        QVERIFY(waitForIdle());
         QCOMPARE(m_document->channel().source.transformer.inboundTemplate, sample);
         // What a destination gets is what the source encoded.
         const auto stored = await(m_workspace->engine().messages().loadMessage(m_id, 1));
