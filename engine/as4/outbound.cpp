@@ -70,6 +70,25 @@ Result<void> checkThatResendsAreNoticed(SqlConnection &connection, const Transfe
                  "Otherwise resubmit it by its ID"_s.arg(transfer.channelMessageId)};
 }
 
+bool isPlainForJoined(const Record &record, const Signal &signal, const Agreement &agreement)
+{
+    return !record.groupId.isEmpty() && signal.receipt && signal.receipt->references.empty()
+        && agreement.profile.binding != Binding::Pull;
+}
+
+// Domibus gives digests only in the receipts of the fragments, which prove as much.
+Result<std::monostate, Fault> checkReceiptOf(const Record &record, const Signal &signal,
+                                             const Agreement &agreement)
+{
+    const bool hasLostFragment = record.state == TransferState::Failed
+        && record.fragmentsDone < record.fragmentCount;
+    Policy required = agreement.policy;
+    if (isPlainForJoined(record, signal, agreement) && agreement.wantsFragmentReceipts()
+        && !hasLostFragment)
+        required.receipts.nonRepudiation = false;
+    return checkReceipt(signal, record.messageId, record.references, required);
+}
+
 } // namespace
 
 Result<TransferId> Outbound::submit(const Submission &submission)
@@ -366,7 +385,7 @@ Result<std::monostate, Fault> Outbound::acceptSignal(Incoming &incoming, const C
     } else if (!failure && reference == record.messageId) {
         // A late receipt still proves that a failed transfer has arrived.
         const bool isLate = record.state == TransferState::Failed
-            && checkReceipt(signal, record.messageId, record.references, agreement->policy);
+            && checkReceiptOf(record, signal, *agreement);
         if (!record.isFinished() || isLate)
             applyReceipt(change, *agreement, incoming);
     }
@@ -466,19 +485,11 @@ void Outbound::markSent(Change &change, const Agreement &agreement, qint64 numbe
 void Outbound::applyReceipt(Change &change, const Agreement &agreement,
                             const Incoming &receipt) const
 {
-    // Domibus gives digests only in the receipts of the fragments, which prove as much.
     const Signal &signal = *receipt.header().signal;
-    const bool isPlainForJoined = !change.record.groupId.isEmpty() && signal.receipt
-        && signal.receipt->references.empty() && agreement.profile.binding != Binding::Pull;
-    Policy required = agreement.policy;
-    if (isPlainForJoined && agreement.wantsFragmentReceipts())
-        required.receipts.nonRepudiation = false;
-
-    const auto valid = checkReceipt(signal, change.record.messageId, change.record.references,
-                                    required);
+    const auto valid = checkReceiptOf(change.record, signal, agreement);
     if (!valid) {
         QString reason = faultText(valid.error());
-        if (isPlainForJoined)
+        if (isPlainForJoined(change.record, signal, agreement))
             reason +=
                 u". If the partner has digests only for fragments, set Receipt level to Both"_s;
         change.noteError("RECEIPT_INVALID", reason).envelope = receipt.envelope();

@@ -63,6 +63,11 @@ Result<void> Outbox::queueFailedReceipts(const QString &profile)
         if (!hasFailedReceipt(transfer) || isWaitingReceipt(transfer))
             continue;
         ASSIGN_OR_RETURN(Record record, m_table.get(transfer.id));
+        // A receipt can repeat the message's header, which is not for another partner.
+        const Result<Agreement> agreement = Agreement::named(m_options, transfer.profile,
+                                                             Direction::Inbound);
+        if (!agreement || agreement->profile.partner.id != record.header.from.id)
+            continue;
         Change change{std::move(record)};
         change.outbox.push_back({OutboxItem::Kind::Receipt, transfer.profile});
         RETURN_IF_ERROR(m_table.commit(std::move(change)));

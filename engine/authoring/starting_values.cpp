@@ -141,6 +141,14 @@ QByteArrayList validationFor(const PropertyTree &, const ConnectorContent &conte
     return content.dataType == u"HL7V2" ? QByteArrayList() : QByteArrayList{"false"};
 }
 
+// Otherwise the messages of one file would be sent as one.
+QByteArrayList batchFor(const PropertyTree &properties, const ConnectorContent &content)
+{
+    const bool readsText = !properties.flag("binary", false)
+        && !properties.flag("streaming/enabled", false);
+    return readsText && content.dataType == u"HL7V2" ? QByteArrayList{"true"} : QByteArrayList();
+}
+
 // OIE does not deploy a channel or connector without this element.
 PropertyTree defaultResourceIds()
 {
@@ -184,6 +192,8 @@ std::vector<SettingRule> startingRules(const ConnectorTypeInfo &type)
 {
     if (tableValue(type, "outputPattern"))
         return {{{"outputPattern"}, fileNameFor}};
+    if (type.transportName == u"File Reader")
+        return {{{"sourceConnectorProperties/processBatch"}, batchFor}};
     if (type.transportName == u"Kafka Sender")
         return {{{"recordKey"}, kafkaKeyFor}};
     if (type.transportName == u"TCP Sender")

@@ -32,6 +32,14 @@ std::jthread startCurlWatchdog(CallWatch &watch, Result<void> &expiry)
     }
 }
 
+// The data connection of active FTP does not pass through connect().
+int watchAcceptedSocket(void *, curl_socket_t socket, curlsocktype purpose) noexcept
+{
+    CallWatch *const watch = CallWatch::current();
+    const bool mayGoOn = purpose != CURLSOCKTYPE_ACCEPT || !watch || watch->add(socket);
+    return mayGoOn ? CURL_SOCKOPT_OK : CURL_SOCKOPT_ERROR;
+}
+
 } // namespace
 
 CurlSession::CurlSession(Blocking blocking) : m_blocking(blocking)
@@ -86,8 +94,14 @@ CurlTransfer::CurlTransfer(CurlSession &session, const QByteArray &url, const ch
     set(CURLOPT_NOPROGRESS, 0L);
     set(CURLOPT_CLOSESOCKETFUNCTION, &CurlSession::onClose);
     set(CURLOPT_CLOSESOCKETDATA, &session);
+    set(CURLOPT_SOCKOPTFUNCTION, &watchAcceptedSocket);
     session.m_watch->reopen();
     session.m_watch->setTimeout({});
+}
+
+bool CurlTransfer::wasShutDown() const
+{
+    return m_session.m_watch->isShutDown();
 }
 
 CurlTransfer::~CurlTransfer()

@@ -86,6 +86,9 @@ public:
     /// Makes the socket that libcurl closes last stay open for reading until the transfer is over.
     /// If a closed socket gets data, such as a TLS session ticket, the kernel drops what is unsent.
     void setLingering() { m_session.m_lingering.emplace(); }
+    /// Returns whether a stop or the timeout has shut the sockets down, which libcurl may take for
+    /// the end of the data.
+    bool wasShutDown() const;
     /// Makes libcurl take its next step without waiting. Call it from a callback.
     void skipNextWait() const { curl_multi_wakeup(m_session.m_multi); }
     /// Returns whether the first connection uses TLS 1.3 or later. Call it from a callback.

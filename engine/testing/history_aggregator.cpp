@@ -415,11 +415,12 @@ void HistoryAggregator::compare(const ReplayedMessage &stored, const ReplayedMes
     } else {
         countDirection(message, message, rerun.message, differences);
     }
-    noteChangedOutput(stored, rerun, differences);
+    noteChangedOutput(stored, before ? *before : rerun, rerun, differences);
     count(message.messageId, differences);
 }
 
 void HistoryAggregator::noteChangedOutput(const ReplayedMessage &stored,
+                                          const ReplayedMessage &unedited,
                                           const ReplayedMessage &rerun, const Differences &ofEdit)
 {
     const Message &message = stored.message;
@@ -434,6 +435,12 @@ void HistoryAggregator::noteChangedOutput(const ReplayedMessage &stored,
             continue; // The original stands for it.
         if (isCopy)
             std::erase(ids, *message.originalId);
+
+        // A replay does not know that the sender chose only some destinations.
+        const bool wasLeftOut = !was && message.connectorMessages.size() > 1
+            && connectorAt(unedited.message, id);
+        if (wasLeftOut)
+            continue;
 
         const bool isWaiting = was && was->status == MessageStatus::Queued;
         if (isWaiting || !is || !is->sent || !affects(ofEdit.list, id))

@@ -147,8 +147,8 @@ private:
     void noteRepeatedFailures(const Message &imported, const Message &rerun);
     RepeatedOieDifference &entryOf(const OieDifference &difference);
     void noteFormerDifferences(const RunNotes &notes);
-    void noteChangedOutput(const ReplayedMessage &stored, const ReplayedMessage &rerun,
-                           const Differences &ofEdit);
+    void noteChangedOutput(const ReplayedMessage &stored, const ReplayedMessage &unedited,
+                           const ReplayedMessage &rerun, const Differences &ofEdit);
     void count(MessageId messageId, const Differences &differences);
 
     const ChannelConfig &m_channel;

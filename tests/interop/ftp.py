@@ -58,6 +58,8 @@ handler.ftp_APPE = lambda self, path, original=handler.ftp_APPE: (
     self.respond("451 Append not permitted.") if path.endswith("/once") and os.path.exists(path) else
     original(self, path))
 def received(self, path):    # The file "cut" has the size at which the next upload is left hanging.
+    if pathlib.Path("shorten").exists():
+        os.truncate(path, 1)
     if (cut := pathlib.Path("cut")).exists():
         os.truncate(path, int(cut.read_text()))
         cut.unlink()
@@ -382,6 +384,15 @@ def a_shorter_file_is_a_failed_upload(box, server):
     expect(server.names(), {"out/empty.0"})
 
 
+def a_listing_shows_a_shorter_file_without_size(box, server):
+    (box.folder / "SIZE").write_text("502 Not implemented.")
+    (box.folder / "shorten").touch()
+    server.start()
+    box.serve(server.writer(queueEnabled=False))
+    box.send("writer", b"a=123")
+    expect(outcomes(box, "writer"), [("ERROR", 0)])
+
+
 def requires_a_valid_certificate(box, server):
     good = server.certificate
     box.serve(server.writer())
@@ -423,6 +434,7 @@ files.check_server(
         a_refused_upload_owns_no_file,
         a_failed_rename_is_not_retried,
         a_shorter_file_is_a_failed_upload,
+        a_listing_shows_a_shorter_file_without_size,
         a_daily_poll_takes_a_file_that_is_listed_differently,
         *whole.SLOW_WRITERS,
         *whole.NAMES,

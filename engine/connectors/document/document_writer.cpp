@@ -234,7 +234,7 @@ ConnectorType DocumentWriter::descriptor()
             && !keepsDocuments(settings);
         return replacesFiles ? coarseNameWarnings(settings) : std::vector<SettingProblem>();
     };
-    type.optionalElements.push_back({parentPath(documentExistsKey), documentExistsKey, {}});
+    type.optionalElements.push_back({parentPath(documentExistsKey), documentExistsKey, {"ERROR"}});
     addGiveUpSetting(type);
 
     type.iconName = u"file"_s;

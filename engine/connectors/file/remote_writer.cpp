@@ -52,15 +52,17 @@ bool isOwnFragment(RemoteFileSystem &files, const QByteArray &path, const FileUp
         return false;
     const Result<FileEntry> entry = files.entryAt(path);
     if (!entry) // In a drop folder, only an exclusive create shows that the file is new.
-        return wasCreated && !files.isOutage(entry.error());
+        return wasCreated && file.mode != UploadMode::Append && !files.isOutage(entry.error());
     if (entry->isFolder || entry->state.size >= file.content.size())
         return false;
-    if (file.mode != UploadMode::Append || entry->state.size == 0)
+    if (entry->state.size == 0)
         return true;
-    // Others may append too.
+    // Others may have appended to it or replaced it.
     const Result<QByteArray> bytes = files.readRange(
         path, entry->state, {.length = entry->state.size, .reachesEnd = false});
-    return bytes && file.content.startsWith(*bytes);
+    if (!bytes)
+        return file.mode != UploadMode::Append && !files.isOutage(bytes.error());
+    return file.content.startsWith(*bytes);
 }
 
 // Returns whether the file is gone. After Corrupt, the server may have all of it.
@@ -386,7 +388,11 @@ Result<ValueMap> RemoteWriter::append(RemoteFileSystem &files, const QByteArray 
         // Some servers, such as ProFTPD, allow no append to a file that has content.
         const bool isRefused = !completed && *rest.opening == FileOpening::None
             && RemoteFileSystem::mayTidyUpAfter(completed.error());
-        const bool startsOver = isRefused && own->offset == 0 && files.remove(path);
+        const auto holdsOnlyFragment = [&] {
+            const Result<qint64> now = files.sizeOf(path);
+            return own->offset == 0 && now && *now == size;
+        };
+        const bool startsOver = isRefused && holdsOnlyFragment() && files.remove(path);
         if (!completed && !startsOver)
             return completed;
         m_claims.remove(target);

@@ -402,10 +402,15 @@ private:
     // A server takes the end of the data connection for the end of the file, and confirms that.
     Result<void> checkStoredSize(const QByteArray &path, const FileUpload &file)
     {
-        const Result<qint64> size = sizeOf(path);
+        Result<qint64> size = sizeOf(path);
+        if (const bool lacksSize = !size && size.error().code == ErrorCode::Invalid; lacksSize) {
+            if (const Result<FileEntry> listed = listedFile(path); listed && listed->hasState)
+                size = listed->state.size;
+        }
         const qint64 written = file.content.size(), start = file.earlierSize.value_or(0);
         // The receiver may have collected the file after the upload, or just before it.
-        if (!size || *size == written || *size >= start + written)
+        const bool isAlone = size && *size == written && start != written;
+        if (!size || isAlone || *size >= start + written)
             return {};
         // Some gateways show every file as empty, and would get it again at each attempt.
         return Error{
@@ -487,6 +492,12 @@ private:
             transfer.set(CURLOPT_NOBODY, 1L);
         const Result<void> done = transfer.perform({.token = stopToken()});
         exchange.transfer = nullptr;
+        // The server may have confirmed the transfer before the rest of its data was given up.
+        if (done && transfer.wasShutDown() && !exchange.hasTriedToStore && exchange.prepare) {
+            m_isConnected = false;
+            return Error{stopToken().stop_requested() ? ErrorCode::Stopped : ErrorCode::Timeout,
+                         u"the transfer was interrupted"_s};
+        }
         m_isConnected = done.ok();
         return done ? done : Result<void>(classify(transfer, done.error()));
     }

@@ -103,6 +103,20 @@ def examples_and_templates_have_no_problems(box):
 
 
 @check
+def a_new_file_reader_sends_each_message_of_a_file_by_itself(box):
+    incoming, out = box.folder / "in", box.folder / "out"
+    incoming.mkdir()
+    (incoming / "two.hl7").write_bytes(adt(b"1") + adt(b"2"))
+    box.serve()
+    types = "--source=File Reader", "--destination=File Writer"
+    folders = f"--set-source=host={incoming}", f"--set-destination=host={out}"
+    box.run("create-channel", "blank", "--name=new", *types, *folders)
+    box.run("deploy", "new")
+    box.wait_for("new", sent=2)
+    expect([file.read_bytes().count(b"MSH|") for file in out.iterdir()], [1, 1])
+
+
+@check
 def the_queue_of_the_first_example_survives_a_crash(box):
     box.serve()
     box.run("example", "admissions")

@@ -66,6 +66,7 @@ def a_receiver_that_has_the_output_already_is_not_listed(box):
     expect(listed(channel(box, peers, rule="return false;")), {"1": [], "2": []})
     box.serve(channel(box, peers, step="msg += '?';"))  # A bad deployment.
     box.send_all("out", ["2"])
+    box.run("send", "--channel", "out", "--destination=2", *box.files(["3"]))
     expect(listed(channel(box, peers)), {"1": [2], "2": []})
 
 

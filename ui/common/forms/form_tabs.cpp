@@ -225,7 +225,6 @@ FormTabs::FormTabs(QWidget *lead, QWidget *parent)
     m_addressLine->addStrut(scaled(formTabHeight, this));
     m_addressLine->setSpacing(scaled(12, this));
     m_addressLine->addWidget(lead, 0, Qt::AlignTop | Qt::AlignLeft);
-    setTabOrder(lead, m_bar); // A stack of pages enters one at the start of this chain.
     m_lines->setSpacing(scaled(4, this));
 
     connect(m_bar, &QTabBar::currentChanged, this, [this](int tab) {

@@ -437,8 +437,9 @@ void ChannelPage::showView(View name)
     const bool wasEntered = view->focusWidget();
     m_views->setCurrentWidget(view);
 
-    // The stack hands the focus to the first widget, which on Summary is a link of the route.
-    if (view == m_summary && !wasEntered && view->isAncestorOf(QApplication::focusWidget()))
+    // The stack hands the focus to the widget that was made first, such as a link or the tabs.
+    const bool hasOwnEntry = view == m_summary || view == m_source;
+    if (hasOwnEntry && !wasEntered && view->isAncestorOf(QApplication::focusWidget()))
         view->setFocus();
     Q_EMIT moved();
     Q_EMIT statusTextChanged();

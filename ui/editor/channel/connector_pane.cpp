@@ -104,6 +104,7 @@ ConnectorPane::ConnectorPane(ChannelDocument &document, std::vector<ConnectorTyp
     m_type->installEventFilter(this);
     m_help->hide();
     m_form->useTabs(m_type);
+    setFocusProxy(m_type);
     m_scroll->setFrameShape(QFrame::NoFrame);
     m_scroll->setWidgetResizable(true);
     // A bar that comes and goes with the rows would move the right column.

@@ -216,6 +216,7 @@ private Q_SLOTS:
         set(1, "properties/binary", "true");
         QCOMPARE(settings(1, {"outputAppend", "errorOnExists"}), "true false");
         set(1, "properties/outputPattern", "report.pdf");
+        set(1, "properties/temporary", "false");
         QVERIFY(hasProblem("appended-binary-data"_code));
 
         MetaDataId id = 0;
