@@ -52,7 +52,7 @@ bool isOwnFragment(RemoteFileSystem &files, const QByteArray &path, const FileUp
         return false;
     const Result<FileEntry> entry = files.entryAt(path);
     if (!entry) // In a drop folder, only an exclusive create shows that the file is new.
-        return wasCreated && file.mode != UploadMode::Append && !files.isOutage(entry.error());
+        return wasCreated && !files.isOutage(entry.error());
     if (entry->isFolder || entry->state.size >= file.content.size())
         return false;
     if (entry->state.size == 0)

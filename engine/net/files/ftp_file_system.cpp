@@ -403,7 +403,8 @@ private:
     Result<void> checkStoredSize(const QByteArray &path, const FileUpload &file)
     {
         Result<qint64> size = sizeOf(path);
-        if (const bool lacksSize = !size && size.error().code == ErrorCode::Invalid; lacksSize) {
+        const bool lacksSize = !size && size.error().code == ErrorCode::Invalid;
+        if (lacksSize && file.mode != UploadMode::Append) { // Its earlier size is unknown then.
             if (const Result<FileEntry> listed = listedFile(path); listed && listed->hasState)
                 size = listed->state.size;
         }

@@ -317,6 +317,8 @@ private:
                                                              authoring::startingProperties(*type));
             wanted = isWithdrawn ? initial : wanted;
             given = given.isEmpty() ? initial : given;
+            if (isNew && !isWithdrawn && current == wanted) // It has started with this value.
+                applied << appliedRuleKey(rule);
             if (current == wanted || (isWithdrawn && current != given))
                 continue;
 

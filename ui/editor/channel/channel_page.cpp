@@ -438,7 +438,7 @@ void ChannelPage::showView(View name)
     m_views->setCurrentWidget(view);
 
     // The stack hands the focus to the widget that was made first, such as a link or the tabs.
-    const bool hasOwnEntry = view == m_summary || view == m_source;
+    const bool hasOwnEntry = view == m_summary || name == View::Source;
     if (hasOwnEntry && !wasEntered && view->isAncestorOf(QApplication::focusWidget()))
         view->setFocus();
     Q_EMIT moved();
