@@ -81,7 +81,7 @@ build_image() {
     image=$(image_name "$2")
     ! "$engine" image inspect "$image" &>/dev/null || return 0
 
-    say "Making the image $image with $engine. The first one downloads about 550 MB, and needs 2.5 GB of disk space."
+    say "Making the image $image with $engine. The first one needs several GB of disk space."
     # The host's network also has its VPN and any proxy on loopback.
     "$engine" build --network host --file Containerfile --tag "$image" \
         --build-arg "TESTS=$2" --build-arg "USER_ID=$(id -u)" \

@@ -25,9 +25,9 @@ build_jobs() {
     echo $((processors < memory ? processors : memory))
 }
 
-# The CPU minutes that the preset "release" takes on a slow machine, as README gives them.
-program_cpu_minutes=24
-test_programs_cpu_minutes=8
+# The CPU minutes that the preset "release" takes on a slow machine.
+program_cpu_minutes=40
+test_programs_cpu_minutes=14
 short_run_cpu_minutes=8
 suite_cpu_minutes=54
 

@@ -78,7 +78,7 @@ add_plugins_and_data() {
 
 add_libraries() {
     local needed library
-    needed=$(find "$top"/{libexec/millrace*,lib,modules,plugins} -type f -exec env -u LD_PRELOAD LD_LIBRARY_PATH="$top/lib" ldd {} +)
+    needed=$(find "$top"/{libexec/millrace*,lib,modules,plugins} -type f -exec env -u LD_PRELOAD LD_LIBRARY_PATH="$top/lib:$system" ldd {} +)
     if grep 'not found' <<<"$needed"; then fail "a library is missing on this machine"; fi
     while read -r library; do
         if [[ $library == "$top"/* ]]; then
