@@ -28,6 +28,8 @@ class StoredMessage:
 
     def __init__(self, document):
         self.is_processed = document["processed"]
+        # In ISO 8601, which sorts as text. Unlike the source's date, a repair does not change it.
+        self.received = document["receivedDate"]
         self.outcome, self.original = document["outcome"], document["originalId"]
         self.earlier_attempts = document.get("earlierAttempts", [])
         self.failed_transfers = document.get("failedTransfers", [])
@@ -91,11 +93,6 @@ class StoredMessage:
         return status == "SENT" or (
             status == "ERROR" and not RECORDED_FAILURES.isdisjoint(self.warnings(number))
         )
-
-    @property
-    def received(self):
-        """Returns the time in ISO 8601, which sorts as text."""
-        return self.connectors[0]["receivedDate"]
 
     @property
     def is_interrupted(self):
