@@ -90,6 +90,11 @@ class Refused(Exception):
 Received = collections.namedtuple("Received", "message delivery")
 
 
+def owned(value):
+    """Copies binary data, for which Proton gives a view that dangles once its owner is freed."""
+    return bytes(value) if isinstance(value, memoryview) else value
+
+
 class Client:
     """A connection with one session. With `sasl` None, it skips SASL."""
 
@@ -238,6 +243,7 @@ class Client:
             return None
         message = Message()
         message.decode(link.recv(delivery.pending))
+        message.body = owned(message.body)
         link.advance()
         return Received(message, delivery)
 
@@ -305,7 +311,7 @@ class Client:
             )
         delivery = self.transfer(self.coordinator, Message(Described(DECLARE, [None])))
         self.until(lambda: delivery.settled, self.coordinator)
-        return delivery.remote.data[0]
+        return owned(delivery.remote.data[0])
 
     def discharge(self, transaction, fail=False):
         return self.outcome(
