@@ -4,7 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/model/matching/field_search.h"
 #include "engine/model/matching/field_stage.h"
-#include "engine/model/matching/filter_words.h"
+#include "engine/model/matching/search_text.h"
 
 #include <QDateTime>
 
@@ -168,7 +168,7 @@ Result<MessageSelection> messageSelection(const CommandLine &line)
         if (hasFilter || filtersByConnector)
             return Error{ErrorCode::Invalid, u"--query cannot be combined with other filters"_s};
         // An unset shell variable must not select all messages.
-        if (splitFilter(line.value(u"--query"_s)).empty())
+        if (splitSearch(line.value(u"--query"_s)).empty())
             return badValue(u"--query"_s, u"a search"_s, line.value(u"--query"_s));
         hasFilter = true;
     }

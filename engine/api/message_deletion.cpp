@@ -168,6 +168,9 @@ DeletionExtent deletionExtent(const DeleteRequest &request)
         return Messages;
     if (!query.connectors.empty() && !isAmong(sourceMetaDataId, query.connectors))
         return Destinations;
+    // Nobody could tell which connectors `a or b` is about.
+    if (query.connectors.empty() && !query.alternatives.empty())
+        return Messages;
     const bool concernsConnectors = !query.statuses.empty() || !query.attempts.isEmpty()
         || query.hasError.value_or(false) || !query.causes.isEmpty()
         || deletionDependsOnContent(request);
@@ -191,7 +194,8 @@ bool deletionDependsOnContent(const DeleteRequest &request)
 {
     const MessageQuery &query = request.messages.query;
     return !request.connectors && !request.messages.ids && query.connectors.size() != 1
-        && (!query.contents.empty() || !query.columns.empty() || query.asksForWarnings());
+        && (!query.contents.empty() || !query.columns.empty() || query.asksForWarnings()
+            || !query.alternatives.empty());
 }
 
 MessageQuery deletionQuery(const DeleteRequest &request, MetaDataId connector,

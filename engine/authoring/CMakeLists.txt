@@ -90,7 +90,6 @@ millrace_add_module(millrace_authoring
         samples/shape_census.cpp
         schema_file.cpp
         scripts.cpp
-        search_reading.cpp
         sent_content.cpp
         sent_request.cpp
         starting_values.cpp

@@ -787,7 +787,8 @@ Result<ExitCode> exportMessages(const CommandLine &line, EngineAccess &engine)
     if (line.has(u"--deidentify"_s))
         request.patientData = ExportRequest::PatientData::Deidentified;
     ASSIGN_OR_RETURN(const EngineServices services, engine.open(Need::Read));
-    ASSIGN_OR_RETURN(request.messages, inSearchedChannels(line, services, *selection));
+    ASSIGN_OR_RETURN(request.messages,
+                     inSearchedChannels(line, services, *selection, SearchUse::Read));
     const auto outcome = resultWithProgress("Exporting", services.messages.exportMessages(request));
     if (!outcome)
         return failed(outcome.error());

@@ -4,30 +4,32 @@
 #include "app/cli/commands/names.h"
 #include "app/cli/output/console.h"
 #include "app/cli/output/terminal.h"
-#include "engine/authoring/search_reading.h"
 #include "engine/base/literals.h"
 #include "engine/model/matching/field_search.h"
 #include "engine/model/matching/message_filter.h"
 #include "engine/model/matching/patient_search.h"
+#include "engine/model/matching/search_text.h"
 
 namespace millrace::commands {
 
 namespace {
 
-void printReading(const QString &option, const authoring::SearchReading &reading)
+// The window shows this as chips. One word or condition cannot be divided wrongly.
+void printReading(const QString &option, const QString &search, const ChannelConfig &channel)
 {
-    QStringList lines;
-    for (const QString &label : reading.labels)
-        lines << u"%1 is read as: %2"_s.arg(option, label);
-    for (const QString &word : reading.notFields)
-        lines << u"%1: a condition cannot name %2, so this is a search for words"_s.arg(option,
-                                                                                        word);
-    for (const QString &segment : reading.separateSegments)
-        lines << u"%1: each term can match a different %2"_s.arg(option, segment);
-    for (const authoring::SearchOffer &offer : reading.offers)
-        lines << u"another reading: "_s + offer.line;
-    for (const QString &text : std::as_const(lines))
-        printError(escapedForTerminal(text), LogLevel::Warning);
+    const std::vector<SearchTerm> terms = splitSearch(search, channel);
+    const auto isInWords = [&search](const SearchTerm &term) {
+        return !term.isQuoted && search.sliced(term.start, term.length).contains(u' ');
+    };
+    const auto isPlainWord = [](const SearchTerm &term) {
+        return term.kind == SearchTerm::Kind::Text && !term.isQuoted;
+    };
+    const QString label = searchLabel(terms);
+    const bool mayBeMisread = std::ranges::any_of(terms, isInWords)
+        || std::ranges::count_if(terms, isPlainWord) > 2;
+    if (mayBeMisread && label != search)
+        printError(escapedForTerminal(u"%1 is read as: %2"_s.arg(option, label)),
+                   LogLevel::Warning);
 }
 
 Result<std::vector<ChannelId>> searchedChannelIds(const CommandLine &line,
@@ -108,7 +110,7 @@ Result<void> checkSearchedChannels(const CommandLine &line)
 
 Result<std::vector<MessageQuery>> searchQueries(const CommandLine &line,
                                                 const EngineServices &services,
-                                                const QString &option)
+                                                const QString &option, SearchUse use)
 {
     ASSIGN_OR_RETURN(const std::vector<ChannelId> ids, searchedChannelIds(line, services));
     std::vector<ChannelConfig> channels;
@@ -120,29 +122,17 @@ Result<std::vector<MessageQuery>> searchQueries(const CommandLine &line,
             channels.push_back(*channel);
     }
     const QString search = line.value(option);
-    if (const Result<void> quoted = checkQuotedConditions(search); !quoted)
-        return Error{ErrorCode::Invalid, option + u": "_s + quoted.error().message};
     const auto queries = channelQueries(search, channels);
     if (!queries)
         return Error{ErrorCode::Invalid, option + u": "_s + queries.error().message};
-    printReading(option, authoring::readingOfSearch(search, combinedChannel(channels)));
-    return queries;
-}
-
-void offerLooserSearches(const CommandLine &line, const EngineServices &services,
-                         const std::vector<MessageQuery> &queries)
-{
-    if (!line.has(u"--query"_s))
-        return;
-    std::vector<ChannelConfig> channels;
-    for (const MessageQuery &query : queries) {
-        if (const Result<ChannelConfig> channel = services.channels.channelConfig(query.channelId))
-            channels.push_back(*channel);
+    const ChannelConfig combined = channels.size() == 1 ? channels.front()
+                                                        : combinedChannel(channels);
+    if (use == SearchUse::Act) {
+        if (const Result<void> checked = checkSearchToActOn(search, combined); !checked)
+            return Error{ErrorCode::Invalid, option + u": "_s + checked.error().message};
     }
-    for (const authoring::SearchOffer &offer :
-         authoring::offersForEmptySearch(line.value(u"--query"_s), combinedChannel(channels)))
-        printError(escapedForTerminal(u"nothing was found; try: "_s + offer.line),
-                   LogLevel::Warning);
+    printReading(option, search, combined);
+    return queries;
 }
 
 void warnOfSearchGaps(const EngineServices &services, const std::vector<MessageQuery> &queries)
@@ -154,7 +144,8 @@ void warnOfSearchGaps(const EngineServices &services, const std::vector<MessageQ
                                         "Base64 content",
                                         "a metadata column that this channel lacks",
                                         "messages without a recognized patient"};
-    if (queries.empty() || (queries.front().contents.empty() && queries.front().columns.empty()))
+    if (queries.empty()
+        || (queries.front().allContents().empty() && !queries.front().readsColumns()))
         return;
     const Result<std::vector<SearchGap>> gaps = awaitResult(services.messages.searchGaps(queries));
     if (!gaps)
@@ -227,9 +218,11 @@ void addStageFormats(const EngineServices &services, MessageQuery &query)
 
 Result<std::vector<MessageSelection>> inSearchedChannels(const CommandLine &line,
                                                          const EngineServices &services,
-                                                         const MessageSelection &selection)
+                                                         const MessageSelection &selection,
+                                                         SearchUse use)
 {
-    ASSIGN_OR_RETURN(std::vector<MessageQuery> queries, searchQueries(line, services));
+    ASSIGN_OR_RETURN(std::vector<MessageQuery> queries,
+                     searchQueries(line, services, u"--query"_s, use));
     if (queries.empty() && line.has(u"--channel"_s))
         return Error{ErrorCode::NotFound, u"the channel's definition cannot be read"_s};
     std::vector<MessageSelection> selections;
@@ -249,7 +242,8 @@ Result<std::vector<MessageSelection>> inSearchedChannels(const CommandLine &line
 Result<MessageSelection> inNamedChannel(const CommandLine &line, const EngineServices &services,
                                         const MessageSelection &selection)
 {
-    ASSIGN_OR_RETURN(const auto selections, inSearchedChannels(line, services, selection));
+    ASSIGN_OR_RETURN(const auto selections,
+                     inSearchedChannels(line, services, selection, SearchUse::Act));
     if (selections.empty())
         return Error{ErrorCode::Invalid, u"%1 needs --channel NAME"_s.arg(line.command)};
     return selections.front();

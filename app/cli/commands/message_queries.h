@@ -10,16 +10,18 @@
 
 namespace millrace::commands {
 
+/// What a command does with its matches. To Act is to delete, send or resolve them, which
+/// checkSearchToActOn() guards.
+enum class SearchUse { Read, Act };
+
 /// Fails unless exactly one of `--channel`, `--all-channels`, `--group` and `--tag` is given.
 Result<void> checkSearchedChannels(const CommandLine &line);
 /// Returns a query for each channel that those options name, with the search in `option`. Says on
 /// stderr how that is read, where it could be misread.
 Result<std::vector<MessageQuery>> searchQueries(const CommandLine &line,
                                                 const EngineServices &services,
-                                                const QString &option = QStringLiteral("--query"));
-/// Says on stderr what to try after `--query` has found nothing.
-void offerLooserSearches(const CommandLine &line, const EngineServices &services,
-                         const std::vector<MessageQuery> &queries);
+                                                const QString &option = QStringLiteral("--query"),
+                                                SearchUse use = SearchUse::Read);
 /// Gives the conditions of `--field` the stageFormatsOf() the channel of `query`.
 void addStageFormats(const EngineServices &services, MessageQuery &query);
 /// Says on stderr what a search for text cannot look into, if anything.
@@ -30,8 +32,9 @@ Result<void> listPeople(const EngineServices &services, const std::vector<Messag
 /// warnOfSearchGaps(), and warns if a search for a patient finds several.
 Result<std::vector<MessageSelection>> inSearchedChannels(const CommandLine &line,
                                                          const EngineServices &services,
-                                                         const MessageSelection &selection);
-/// Like inSearchedChannels(), for a command that takes only `--channel`.
+                                                         const MessageSelection &selection,
+                                                         SearchUse use);
+/// Like inSearchedChannels(), for a command that takes only `--channel` and acts on its matches.
 Result<MessageSelection> inNamedChannel(const CommandLine &line, const EngineServices &services,
                                         const MessageSelection &selection);
 

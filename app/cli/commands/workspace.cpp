@@ -190,14 +190,6 @@ Result<void> printNewestFirst(const EngineServices &services,
     return searched ? failIfDamaged(damaged) : searched;
 }
 
-void offerOtherStages(const std::vector<MessageQuery> &queries)
-{
-    if (std::ranges::any_of(queries, mayMatchInOtherStages))
-        printError(
-            u"nothing was found. A field means Raw unless it has a stage, as in sent:PID-3=1 or all:PID-3=1"_s,
-            LogLevel::Warning);
-}
-
 Result<void> printMessageCsv(const EngineAccess &engine, const EngineServices &services,
                              std::vector<MessageQuery> queries, const QStringList &chosenFields)
 {
@@ -222,8 +214,6 @@ Result<void> printMessageCsv(const EngineAccess &engine, const EngineServices &s
         return writeOut(csv.record(channelName, match.message));
     };
     RETURN_IF_ERROR(printNewestFirst(services, queries, print));
-    if (hasValue.isEmpty())
-        offerOtherStages(queries);
 
     for (const QString &field : chosenFields) {
         if (hasValue.value(field, true))
@@ -336,10 +326,6 @@ Result<ExitCode> messages(const CommandLine &line, EngineAccess &engine)
         const bool filters = line.has(u"--query"_s) || queries.front().isSearch();
         printed = printMessages(engine, services, queries.front(),
                                 filters ? Listed::Matches : Listed::All, *listing);
-    }
-    if (printed && listing && listing->isEmpty()) {
-        offerOtherStages(queries);
-        offerLooserSearches(line, services, queries);
     }
     if (printed)
         printed = warnOfUnmatchedValues(services, queries);

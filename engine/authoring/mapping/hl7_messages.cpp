@@ -247,13 +247,6 @@ QString commonHl7Structure()
            "(IN1 IN2 IN3*) (ORC OBR NTE* (TQ1 TQ2*) RXA RXR (OBX NTE*) (SPM OBX*)))"_s;
 }
 
-bool hl7SegmentMayRepeat(const QString &name)
-{
-    static const QStringList single =
-        u"MSH MSA EVN PID PD1 PV1 PV2 SCH TXA QRD QRF QAK QPD"_s.split(u' ');
-    return !single.contains(name);
-}
-
 std::vector<Path> hl7SegmentPaths(const QString &structure, const QStringList &segments)
 {
     static const QRegularExpression word(uR"([()]|[\w*]+)"_s);

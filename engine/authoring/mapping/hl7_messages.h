@@ -7,6 +7,7 @@
 
 #include "engine/authoring/mapping/table.h"
 #include "engine/base/result.h"
+#include "engine/model/matching/hl7_repetition.h"
 
 namespace millrace::authoring::mapping {
 
@@ -29,8 +30,7 @@ QString hl7StructureOf(const QByteArray &message);
 /// before its first order. Then the orders belong to the specimens.
 QString commonHl7Structure();
 
-/// Returns whether messages of most types may have several segments called `name`.
-bool hl7SegmentMayRepeat(const QString &name);
+using millrace::hl7SegmentMayRepeat;
 /// Returns the path of each of the `segments` of a message, such as OBR[1]/OBX[0] for the first
 /// result of the second order.
 std::vector<Path> hl7SegmentPaths(const QString &structure, const QStringList &segments);

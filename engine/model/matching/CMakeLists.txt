@@ -4,6 +4,7 @@ millrace_add_module(millrace_matching
         millrace_model
     SOURCES
         base64_runs.cpp
+        condition_operators.cpp
         condition_text.cpp
         field_change_terms.cpp
         field_condition.cpp
@@ -11,10 +12,18 @@ millrace_add_module(millrace_matching
         field_stage.cpp
         filter_time.cpp
         filter_words.cpp
+        keyword_query.cpp
         list_columns.cpp
         message_filter.cpp
         ordered_values.cpp
         patient_search.cpp
         people_counter.cpp
+        search_label.cpp
+        search_migration.cpp
+        search_query.cpp
+        search_subject.cpp
+        search_text.cpp
         value_lists.cpp
+        value_patterns.cpp
+        value_query.cpp
 )

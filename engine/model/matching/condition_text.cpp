@@ -2,6 +2,7 @@
 #include "engine/model/matching/condition_text.h"
 
 #include "engine/base/literals.h"
+#include "engine/model/matching/condition_operators.h"
 
 #include <QRegularExpression>
 
@@ -56,16 +57,33 @@ bool isWord(const QString &text, QStringView word)
     return text.compare(word, Qt::CaseInsensitive) == 0;
 }
 
-// Each group is one meaning: the four tests in their order, and then the two without values.
-const QRegularExpression &conditionOperatorPattern()
+// These are operators wherever they stand. The others, such as `in`, are also parts of titles and
+// values, and so count only after a field.
+bool isPlainOperator(const WrittenOperator &op)
 {
-    static const QRegularExpression pattern(
-        uR"((?<=\S)(?:(\s*(?<![<>!])==?|\s+(?:is(?!\s+not(?:\s|$))|equals)(?=\s+\S)))"
-        R"(|(\s*!=|\s+(?:is\s+not|does\s+not\s+equal)(?=\s+\S)))"
-        R"(|(\s+contains(?=\s+\S))|(\s+does\s+not\s+contain(?=\s+\S)))"
-        R"(|(\s+does\s+not\s+exist$)|(\s+exists$)))"_s,
-        QRegularExpression::CaseInsensitiveOption);
-    return pattern;
+    const bool isBasic = op.test <= ConditionTest::ContainsNone || op.spelling == u"==";
+    return isBasic && op.spelling != u":" && op.spelling != u"<>" && !op.endsWithIn();
+}
+
+// Returns the operators of `outside`, which is without quotations, that have what they need after
+// them.
+std::vector<WrittenOperator> completeOperatorsIn(const QString &outside)
+{
+    std::vector<WrittenOperator> all = conditionOperatorsIn(outside);
+    std::erase_if(all, [&outside](const WrittenOperator &op) {
+        const bool isLast = QStringView(outside).sliced(op.end).trimmed().isEmpty();
+        return op.form == WrittenOperator::Form::WithoutValue
+            ? !isLast
+            : op.form == WrittenOperator::Form::Words && isLast;
+    });
+    return all;
+}
+
+std::optional<WrittenOperator> firstPlainOperatorIn(const QString &outside)
+{
+    const std::vector<WrittenOperator> all = completeOperatorsIn(outside);
+    const auto found = std::ranges::find_if(all, isPlainOperator);
+    return found == all.end() ? std::nullopt : std::optional(*found);
 }
 
 Error unclearCondition(const QString &message)
@@ -86,7 +104,10 @@ Result<void> checkBareValue(const QString &value, const ConditionSyntax &syntax)
                 .arg(value, quoted));
     }
     if (value.contains(ordering))
-        return unclearCondition(noOrdering + u" For the text, type %1."_s.arg(quoted));
+        return unclearCondition((syntax.tests == ConditionSyntax::Tests::All
+                                     ? u"Compare numbers with < or >."_s
+                                     : noOrdering)
+                                + u" For the text, type %1."_s.arg(quoted));
     if (isWord(value, u"null") || isWord(value, u"blank")) {
         return unclearCondition(u"For a field without a value, type empty. For HL7's null, type "
                                 "'\"\"'. For the word, type %1."_s.arg(quoted));
@@ -105,10 +126,10 @@ Result<void> checkBareValue(const QString &value, const ConditionSyntax &syntax)
     static const QRegularExpression loudJoint(u" (and|or) "_s,
                                               QRegularExpression::CaseInsensitiveOption);
     const QString outside = withoutQuotations(value);
-    const QRegularExpressionMatch comparison = conditionOperatorPattern().match(outside);
-    const bool isSecondComparison = comparison.hasMatch()
+    const std::optional<WrittenOperator> comparison = firstPlainOperatorIn(outside);
+    const bool isSecondComparison = comparison
         && (outside.contains(loudJoint)
-            || syntax.isField(value.left(comparison.capturedStart()).section(u' ', -1)));
+            || syntax.isField(value.left(comparison->start).section(u' ', -1)));
     if (isSecondComparison) {
         return unclearCondition(
             u"A condition tests one field. Put \"where\" before a second comparison in the same "
@@ -136,6 +157,14 @@ Result<ComparedValue> parseBareValue(const QString &value, const ConditionSyntax
         return ComparedValue{value.mid(1).trimmed(), Script};
 
     RETURN_IF_ERROR(checkBareValue(value, syntax));
+    if (!isMeantAsScript(value) && value.contains(u'*')) {
+        const QString parts = syntax.tests == ConditionSyntax::Tests::All
+            ? u"\"starts with\", \"ends with\" or \"contains\""_s
+            : u"\"contains\""_s;
+        return unclearCondition(
+            u"Here, * is no wildcard. For a part of a value, use %1. For the text, type %2."_s.arg(
+                parts, quotedConstant(value)));
+    }
     if (!isMeantAsScript(value))
         return ComparedValue{value};
     if (takesScripts)
@@ -160,13 +189,6 @@ std::optional<QStringList> quotedAlternatives(QString text)
     return texts;
 }
 
-ConditionTest negationOf(ConditionTest test)
-{
-    using enum ConditionTest;
-    constexpr ConditionTest negations[] = {NoneOf, OneOf, ContainsNone, Contains};
-    return negations[int(test)];
-}
-
 // Takes `any`, `every` or `no` off the field, unless it is part of a title such as "no show".
 void takeQuantifier(WrittenComparison &comparison, const ConditionSyntax &syntax)
 {
@@ -182,39 +204,74 @@ void takeQuantifier(WrittenComparison &comparison, const ConditionSyntax &syntax
         comparison.test = negationOf(comparison.test);
 }
 
+// A comparison without its values, and the operator after which they stand.
+struct ComparisonStart
+{
+    WrittenComparison comparison;
+    WrittenOperator op;
+};
+
+// The title of a column can contain an operator, so one that follows a field is preferred.
+std::optional<ComparisonStart> comparisonStartOf(const QString &text, const ConditionSyntax &syntax)
+{
+    enum Fit { None, Ordering, Plain, AfterField, PlainAfterField };
+    std::optional<ComparisonStart> best;
+    Fit bestFit = None;
+    for (const WrittenOperator &op : completeOperatorsIn(withoutQuotations(text))) {
+        WrittenComparison comparison{text.left(op.start), op.test};
+        takeQuantifier(comparison, syntax);
+        const bool isOrderingSymbol = isOrdering(op.test)
+            && op.form == WrittenOperator::Form::Symbol;
+        const bool isOrderingInWords = isOrdering(op.test) && op.spelling.startsWith(u"is ");
+        const Fit fit = syntax.isField(comparison.field)
+            ? (isPlainOperator(op) ? PlainAfterField : AfterField)
+            : isPlainOperator(op)                   ? Plain
+            : isOrderingSymbol || isOrderingInWords ? Ordering
+                                                    : None;
+        if (fit > bestFit)
+            best = {comparison, op};
+        bestFit = std::max(bestFit, fit);
+    }
+    return best;
+}
+
+// Case always matters to a rule, so `is exactly` adds nothing there.
+Result<ConditionTest> allowedTest(ConditionTest test, const ConditionSyntax &syntax)
+{
+    using enum ConditionTest;
+    if (syntax.tests == ConditionSyntax::Tests::All || test <= ContainsNone)
+        return test;
+    if (positiveOf(test) == Exactly)
+        return isNegative(test) ? NoneOf : OneOf;
+    return unclearCondition(isOrdering(test)
+                                ? noOrdering
+                                : u"Only a search can use \"%1\". Use JavaScript for that."_s.arg(
+                                      conditionTestText(positiveOf(test))));
+}
+
 Result<WrittenComparison> parseComparison(const QString &text, const ConditionSyntax &syntax)
 {
-    // The title of a column can contain an operator, so one that follows a field is preferred.
-    std::optional<WrittenComparison> found;
-    QString values;
-    for (const QRegularExpressionMatch &match :
-         conditionOperatorPattern().globalMatch(withoutQuotations(text))) {
-        WrittenComparison comparison{text.left(match.capturedStart()),
-                                     ConditionTest((match.lastCapturedIndex() - 1) % 4)};
-        takeQuantifier(comparison, syntax);
-        const bool isAfterField = syntax.isField(comparison.field);
-        if (isAfterField || !found) {
-            found = comparison;
-            values = text.mid(match.capturedEnd());
-        }
-        if (isAfterField)
-            break;
-    }
-    if (!found && (text.contains(u'<') || text.contains(u'>')))
-        return unclearCondition(noOrdering);
-    if (!found) {
+    const std::optional<ComparisonStart> start = comparisonStartOf(text, syntax);
+    if (!start) {
         return unclearCondition(
             u"A condition has a field, and then \"is\", \"contains\", \"is empty\" or one of their "
             "negations, as in PV1-2 is not I, O."_s);
     }
 
-    const bool isSearch = found->test >= ConditionTest::Contains;
-    ASSIGN_OR_RETURN(found->values, parseComparedValues(values, syntax));
-    if (isSearch && std::ranges::count(found->values, ComparedValue()) > 0) {
+    WrittenComparison found = start->comparison;
+    ASSIGN_OR_RETURN(found.test, allowedTest(found.test, syntax));
+    QString values = text.mid(start->op.end).trimmed();
+    if (start->op.endsWithIn() && values.startsWith(u'(') && values.endsWith(u')'))
+        values = values.sliced(1).chopped(1);
+    ASSIGN_OR_RETURN(found.values, parseComparedValues(values, syntax));
+
+    const bool looksForPart = found.test >= ConditionTest::Contains
+        && found.test <= ConditionTest::MatchesNone;
+    if (looksForPart && std::ranges::count(found.values, ComparedValue()) > 0) {
         return unclearCondition(u"Every field contains the empty text. Type \"is empty\", or put "
                                 "the word in quotation marks."_s);
     }
-    return *found;
+    return found;
 }
 
 QString comparisonLabel(WrittenComparison comparison)
@@ -222,8 +279,7 @@ QString comparisonLabel(WrittenComparison comparison)
     // "Every OBX-8 is not N" could also be read as "not every", so it becomes "no OBX-8 is N". But
     // "no OBX-8 is empty" would seem to hold for a message without one.
     QStringList words;
-    const bool isNegated = comparison.test == ConditionTest::NoneOf
-        || comparison.test == ConditionTest::ContainsNone;
+    const bool isNegated = isNegative(comparison.test);
     if (comparison.quantifier == Quantifier::Any) {
         words << u"any"_s;
     } else if (comparison.quantifier == Quantifier::Every && isNegated
@@ -235,8 +291,11 @@ QString comparisonLabel(WrittenComparison comparison)
     }
 
     QStringList values;
-    for (const ComparedValue &value : comparison.values)
-        values << comparedValueLabel(value);
+    static const QRegularExpression bound(uR"(\A[-+.]?\d[-\w.]*\z)"_s);
+    for (const ComparedValue &value : comparison.values) {
+        const bool isBound = isOrdering(comparison.test) && value.text.contains(bound);
+        values << (isBound ? value.text : comparedValueLabel(value));
+    }
     if (comparison.testsEmptiness())
         values = {u"empty"_s};
     else if (values.isEmpty())
@@ -255,8 +314,7 @@ bool WrittenComparison::testsEmptiness() const
 
 Quantifier WrittenComparison::usualQuantifier() const
 {
-    const bool isNegated = test == ConditionTest::NoneOf || test == ConditionTest::ContainsNone;
-    return isNegated == testsEmptiness() ? Quantifier::Any : Quantifier::Every;
+    return isNegative(test) == testsEmptiness() ? Quantifier::Any : Quantifier::Every;
 }
 
 QStringList WrittenComparison::texts() const
@@ -276,7 +334,7 @@ void WrittenComparison::setTexts(const QStringList &texts)
 
 bool hasConditionOperator(const QString &text)
 {
-    return withoutQuotations(text.trimmed()).contains(conditionOperatorPattern());
+    return firstPlainOperatorIn(withoutQuotations(text.trimmed())).has_value();
 }
 
 Result<WrittenCondition> parseCondition(const QString &text, const ConditionSyntax &syntax)
@@ -304,8 +362,10 @@ Result<std::vector<WrittenComparison>> parseSelections(const QString &text,
     // In `is Bosnia and Herzegovina`, the second piece belongs to the value.
     const QString separator = u" and "_s;
     QStringList comparisons;
-    for (const QString &piece : splitOutsideQuotes(text, separator)) {
-        if (comparisons.isEmpty() || hasConditionOperator(piece))
+    const bool isGroup = text.startsWith(u'(') && text.endsWith(u')');
+    for (const QString &piece :
+         splitOutsideQuotes(isGroup ? text.sliced(1).chopped(1) : text, separator)) {
+        if (comparisons.isEmpty() || comparisonStartOf(piece, syntax))
             comparisons << piece;
         else
             comparisons.last() += separator + piece;
@@ -345,8 +405,10 @@ Result<std::vector<ComparedValue>> parseComparedValues(const QString &text,
 QString conditionLabel(const WrittenCondition &condition)
 {
     const QString tested = comparisonLabel(condition.comparison);
-    return condition.where.empty() ? tested
-                                   : u"%1 where %2"_s.arg(tested, selectionsLabel(condition.where));
+    if (condition.where.empty())
+        return tested;
+    return (condition.where.size() > 1 ? u"%1 where (%2)"_s : u"%1 where %2"_s)
+        .arg(tested, selectionsLabel(condition.where));
 }
 
 QString selectionsLabel(const std::vector<WrittenComparison> &selections)
@@ -366,12 +428,6 @@ QString comparedValueLabel(const ComparedValue &value)
     }
     const bool isHl7Null = value.text == u"\"\"";
     return isHl7Null ? u"'\"\"'"_s : quotedConstant(value.text);
-}
-
-QString conditionTestText(ConditionTest test)
-{
-    static const QStringList texts{u"is"_s, u"is not"_s, u"contains"_s, u"does not contain"_s};
-    return texts[int(test)];
 }
 
 QString quotedConstant(QString text)

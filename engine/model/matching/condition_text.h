@@ -23,8 +23,54 @@ enum class Quantifier {
     Every,
 };
 
-/// How a value is compared. `is empty` is OneOf with only the empty text.
-enum class ConditionTest { OneOf, NoneOf, Contains, ContainsNone };
+/// How a value is compared. `is empty` is OneOf with only the empty text. Each test is followed by
+/// its negation.
+enum class ConditionTest {
+    OneOf,
+    NoneOf,
+    Contains,
+    ContainsNone,
+    StartsWith,
+    StartsWithNone,
+    EndsWith,
+    EndsWithNone,
+    Matches, ///< A regular expression.
+    MatchesNone,
+    Exactly, ///< Like OneOf, but case matters.
+    ExactlyNone,
+    Less,
+    NotLess,
+    AtMost,
+    NotAtMost,
+    Greater,
+    NotGreater,
+    AtLeast,
+    NotAtLeast,
+};
+
+/// Returns whether `test` is a negation, as NoneOf is.
+constexpr bool isNegative(ConditionTest test)
+{
+    return int(test) % 2 == 1;
+}
+
+/// Returns the opposite of `test`.
+constexpr ConditionTest negationOf(ConditionTest test)
+{
+    return ConditionTest(int(test) ^ 1);
+}
+
+/// Returns `test` without its negation.
+constexpr ConditionTest positiveOf(ConditionTest test)
+{
+    return isNegative(test) ? negationOf(test) : test;
+}
+
+/// Returns whether `test` compares numbers or dates by their order.
+constexpr bool isOrdering(ConditionTest test)
+{
+    return test >= ConditionTest::Less;
+}
 
 /// What a field is compared with.
 struct ComparedValue
@@ -80,6 +126,8 @@ struct ConditionSyntax
     /// Returns whether a text is the name of a field. Such a value needs quotation marks.
     std::function<bool(const QString &)> isField = [](const QString &) { return false; };
     Values values = Values::Texts;
+    /// The code of rules and rows has only `is`, `contains` and their negations.
+    enum class Tests { OfRules, All } tests = Tests::OfRules;
 };
 
 /// Returns whether `text` has the form of a comparison, even if parseCondition() refuses it.
@@ -101,7 +149,7 @@ QString conditionLabel(const WrittenCondition &condition);
 QString selectionsLabel(const std::vector<WrittenComparison> &selections);
 /// Returns one value as it is in a label.
 QString comparedValueLabel(const ComparedValue &value);
-/// Returns "is", "is not", "contains" or "does not contain".
+/// Returns the operator in a label, such as "is", "does not contain" or ">".
 QString conditionTestText(ConditionTest test);
 
 /// Returns `text` in double quotation marks, with those in it doubled.

@@ -27,8 +27,9 @@ QString fieldChangeTerms(const FieldChange &change)
     if (!change.type.isEmpty() && !change.typePath.isEmpty())
         terms += fieldTerm(change.typePath, change.type);
     if (FieldSelector::parse(change.field)) {
-        terms += change.value.isEmpty() ? change.field + QLatin1String(isLoss(change) ? "=" : "!=")
-                                        : fieldTerm(change.field, change.value);
+        terms += change.value.isEmpty()
+            ? change.field + QLatin1String(isLoss(change) ? " is empty" : " is not empty")
+            : fieldTerm(change.field, change.value);
     }
     return terms.join(u' ');
 }

@@ -3,6 +3,8 @@
 
 #include "engine/base/literals.h"
 #include "engine/model/matching/filter_words.h"
+#include "engine/model/matching/search_pattern.h"
+#include "engine/model/matching/value_patterns.h"
 
 #include <QLocale>
 
@@ -54,6 +56,18 @@ bool passesComparison(const QString &text, const WrittenComparison &comparison)
                 && isBetweenParts(folded[wanted.size()]));
     });
     return isFound == (comparison.test == OneOf || comparison.test == Contains);
+}
+
+// Like `is`, the other tests also try each leading part of an HL7 value.
+bool matchesLeadingPart(QString text, const QRegularExpression &pattern)
+{
+    text.remove(numberMark);
+    const QString whole = withPlainSeparators(text);
+    for (qsizetype end = 0; end < text.size(); ++end) {
+        if (isBetweenParts(text[end]) && whole.first(end).contains(pattern))
+            return true;
+    }
+    return whole.contains(pattern);
 }
 
 // `marks` are MSH-1 and MSH-2.
@@ -152,9 +166,7 @@ public:
 
     bool holds(const std::vector<int> &nodes, const Test &test) const
     {
-        const auto passes = [&](int node) {
-            return passesComparison(textOf(node), test.comparison);
-        };
+        const auto passes = [&](int node) { return isPassedBy(textOf(node), test); };
         if (test.comparison.quantifier == Quantifier::Any)
             return std::ranges::any_of(nodes, passes);
         return nodes.empty() ? passes(missing) : std::ranges::all_of(nodes, passes);
@@ -168,7 +180,7 @@ public:
             return values;
         for (const int node : nodes) {
             const QString text = textOf(node);
-            if (!text.isEmpty() && passesComparison(text, m_condition.m_test.comparison))
+            if (!text.isEmpty() && isPassedBy(text, m_condition.m_test))
                 values.push_back({withPlainSeparators(text), at(node).start, at(node).end});
         }
         return values;
@@ -191,6 +203,16 @@ private:
         std::vector<int> children = {};
         std::vector<int> attributes = {};
     };
+
+    bool isPassedBy(const QString &text, const Test &test) const
+    {
+        const bool isTrimmed = !m_condition.m_written.comparison.quantifier
+            && ignoresPadding(test.selector);
+        const QString value = isTrimmed ? text.trimmed() : text;
+        if (test.comparison.test <= ConditionTest::ContainsNone)
+            return passesComparison(value, test.comparison);
+        return matchesLeadingPart(value, test.pattern) != isNegative(test.comparison.test);
+    }
 
     const Node &at(int node) const { return m_nodes[size_t(node)]; }
 
@@ -451,6 +473,10 @@ Result<FieldCondition::Test> FieldCondition::testOf(WrittenComparison &compariso
     Test test{comparison, selector, isSegment, stepsToValuesOf(selector)};
     if (isSegment)
         test.path.pop_back();
+    if (comparison.test > ConditionTest::ContainsNone) {
+        ASSIGN_OR_RETURN(const ValuePattern values, valuePatternOf(comparison, Hl7Escapes::Match));
+        test.pattern = compileSearchPattern(values.pattern);
+    }
     test.comparison.quantifier = comparison.quantifier.value_or(comparison.usualQuantifier());
     if (test.comparison.values.empty())
         test.comparison.values.emplace_back();
@@ -461,14 +487,8 @@ Result<FieldCondition::Test> FieldCondition::testOf(WrittenComparison &compariso
 
 Result<FieldCondition> FieldCondition::parse(const QString &text)
 {
-    // Only capitals count, because a value such as "abc-1" is more likely to be a code.
-    const auto isField = [](const QString &name) {
-        const Result<FieldSelector> path = FieldSelector::parse(name);
-        return path && (path->syntax() != FieldSelector::Syntax::Hl7 || name == name.toUpper());
-    };
-
     FieldCondition condition;
-    ASSIGN_OR_RETURN(condition.m_written, parseCondition(text, {isField}));
+    ASSIGN_OR_RETURN(condition.m_written, parseCondition(text, searchConditionSyntax()));
     ASSIGN_OR_RETURN(condition.m_test, testOf(condition.m_written.comparison));
     const Test &tested = condition.m_test;
     for (WrittenComparison &selection : condition.m_written.where) {
@@ -511,8 +531,8 @@ QStringList FieldCondition::requiredTexts() const
 {
     // The text of XML and JSON need not occur in the content: 1e3 is "1000".
     const WrittenComparison &comparison = m_written.comparison;
-    const bool isPositive = comparison.test == ConditionTest::OneOf
-        || comparison.test == ConditionTest::Contains;
+    const bool isPositive = !isNegative(comparison.test) && !isOrdering(comparison.test)
+        && comparison.test != ConditionTest::Matches;
     const bool needsText = isPositive && field().syntax() == FieldSelector::Syntax::Hl7
         && !comparison.texts().contains(QString());
     return needsText ? comparison.texts() : QStringList();

@@ -7,8 +7,8 @@
 namespace millrace {
 
 /// A condition of docs/reference/conditions.md in a search. It gives the same answer as the script
-/// of a rule, which condition_code.cpp writes, except that it ignores case. Immutable and
-/// thread-safe.
+/// of a rule, which condition_code.cpp writes, except that it ignores case, and without a
+/// quantifier also the padding of XML and ISA. Immutable and thread-safe.
 class FieldCondition
 {
 public:
@@ -43,6 +43,8 @@ private:
         std::vector<FieldSelector::Step> path = {};
         /// For `where`, the number of steps that lead to the items which it selects.
         size_t sharedSteps = 0;
+        /// For the tests that compare neither whole values nor parts in folded case.
+        QRegularExpression pattern = {};
     };
 
     static Result<Test> testOf(WrittenComparison &comparison);

@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/model/matching/search_pattern.h"
+#include "engine/model/matching/value_patterns.h"
 #include "engine/text/json_text.h"
 #include "engine/text/xml/xml_escaping.h"
 
@@ -470,8 +471,12 @@ QRegularExpression fieldValuePattern(const ContentCondition &condition)
     const bool isElement = condition.field.startsWith(u'/')
         && !condition.field.section(u' ', 0, 0).contains(u"/@");
     const QString text = isElement ? condition.text.trimmed() : condition.text;
-    const QString value = QRegularExpression::escape(text).replace("\\*"_L1, ".*"_L1);
-    return compileSearchPattern(u"(?s)"_s + QRegularExpression::anchoredPattern(value));
+    const bool isHl7 = !condition.field.startsWith(u'/') && !condition.field.startsWith(u'$');
+    QStringList parts = text.split(u'*');
+    for (QString &part : parts)
+        part = literalPattern(part, isHl7 ? Hl7Escapes::Match : Hl7Escapes::Differ);
+    return compileSearchPattern(u"(?s)"_s
+                                + QRegularExpression::anchoredPattern(parts.join(u".*"_s)));
 }
 
 std::vector<StageFormat> stageFormatsOf(const ChannelConfig &channel)

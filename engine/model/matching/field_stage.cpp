@@ -3,7 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/model/matching/field_search.h"
-#include "engine/model/matching/filter_words.h"
+#include "engine/model/matching/search_text.h"
 
 namespace millrace {
 
@@ -24,21 +24,6 @@ std::vector<ContentType> typesOfStage(const QString &word)
             return {type};
     }
     return {};
-}
-
-// `rewrite` gets each term with its text, without the minus sign, and returns the new text.
-QString withRewrittenTerms(
-    QString line, const std::function<QString(const FilterTerm &, const QString &)> &rewrite)
-{
-    const std::vector<FilterTerm> terms = splitFilter(line);
-    for (auto term = terms.rbegin(); term != terms.rend(); ++term) {
-        if (term->op == FilterOperator::Words) // It has no stage.
-            continue;
-        const int start = term->start + (term->isNegated ? 1 : 0);
-        const int length = term->start + term->length - start;
-        line.replace(start, length, rewrite(*term, line.mid(start, length)));
-    }
-    return line;
 }
 
 } // namespace
@@ -136,50 +121,15 @@ std::vector<ContentType> FieldStages::types() const
     return m_hasFallback ? std::vector{ContentType::Raw, ContentType::Response} : m_types;
 }
 
-bool mayMatchInOtherStages(const MessageQuery &query)
-{
-    return std::ranges::any_of(query.contents, [](const ContentCondition &condition) {
-        return !condition.field.isEmpty() && condition.types.empty()
-            && condition.wanted == Wanted::Present
-            && condition.kind != ContentCondition::Kind::Condition;
-    });
-}
-
 QString withStagePrefix(const QString &line, const QString &prefix)
 {
-    return withRewrittenTerms(line, [&prefix](const FilterTerm &term, QString text) {
-        if (!FieldSelector::parse(term.key))
-            return text;
-        if (term.op == FilterOperator::Colon) // After a stage, a colon is part of a text.
-            text[term.key.size()] = u'=';
-        return text.prepend(prefix);
-    });
-}
-
-QString withAllStages(const QString &line)
-{
-    const auto withPath = [](const FilterTerm &term, QString text) {
-        const QString path = withDashedFields(withDashedX12Element(term.key));
-        return FieldSelector::parse(path) ? text.replace(0, term.key.size(), path) : text;
-    };
-    return withStagePrefix(withRewrittenTerms(line, withPath), u"all:"_s);
-}
-
-QString upgradedFilter(const QString &line)
-{
-    return withRewrittenTerms(line, [](const FilterTerm &term, QString text) {
-        // `sent:/a/b=1` was a search for text.
-        if (!StagedField::parse(term.key).types.empty())
-            return text.insert(term.key.size(), u'"').insert(text.indexOf(u':') + 1, u'"');
-
-        if (term.key.isEmpty() && comparesRootlessPath(text))
-            return u"\"%1\""_s.arg(QString(term.value).replace(u'"', u"\"\""_s));
-
-        // Dates were compared only in Raw.
-        const bool comparesDate = term.op >= FilterOperator::Less
-            && term.op <= FilterOperator::GreaterOrEqual;
-        return comparesDate ? text : withStagePrefix(text, u"all:"_s);
-    });
+    std::vector<SearchTerm> terms = splitSearch(line);
+    for (SearchTerm &term : terms) {
+        QString &field = term.condition.comparison.field;
+        if (term.kind == SearchTerm::Kind::Field && StagedField::parse(field).types.empty())
+            field.prepend(prefix);
+    }
+    return searchLabel(terms);
 }
 
 } // namespace millrace

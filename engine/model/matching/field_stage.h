@@ -62,14 +62,8 @@ private:
     bool m_hasFallback = false;
 };
 
-/// Returns whether `query` requires a value in a field without a stage, and so may find more with
-/// withAllStages().
-bool mayMatchInOtherStages(const MessageQuery &query);
-/// Returns the filter `line` with `prefix` before each field that has no stage.
+/// Returns the label of the valid search `line`, with `prefix` before each field that has no stage
+/// and is not in parentheses.
 QString withStagePrefix(const QString &line, const QString &prefix);
-/// Does the same with `all:`.
-QString withAllStages(const QString &line);
-/// Returns the filter that means what `line` meant in version 1.3.
-QString upgradedFilter(const QString &line);
 
 } // namespace millrace

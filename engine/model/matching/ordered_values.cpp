@@ -10,14 +10,14 @@ namespace millrace {
 
 namespace {
 
-bool wantsLess(FilterOperator op)
+bool wantsLess(ConditionTest op)
 {
-    return op == FilterOperator::Less || op == FilterOperator::LessOrEqual;
+    return op == ConditionTest::Less || op == ConditionTest::AtMost;
 }
 
-bool wantsEqual(FilterOperator op)
+bool wantsEqual(ConditionTest op)
 {
-    return op == FilterOperator::LessOrEqual || op == FilterOperator::GreaterOrEqual;
+    return op == ConditionTest::AtMost || op == ConditionTest::AtLeast;
 }
 
 QString digitAbove(QChar digit)
@@ -31,7 +31,7 @@ QString digitBelow(QChar digit)
 }
 
 // A later date has the same digits up to some position, and a greater one there.
-QString patternOfDates(FilterOperator op, const QString &digits)
+QString patternOfDates(ConditionTest op, const QString &digits)
 {
     static const QHash<qsizetype, QString> isoSeparators{
         {4, u"-?"_s}, {6, u"-?"_s}, {8, u"T?"_s}, {10, u":?"_s}, {12, u":?"_s}};
@@ -80,7 +80,7 @@ struct Magnitude
     QString less() const { return u"(?!%1|%2)"_s.arg(greater(), equal()); }
 };
 
-std::optional<QString> patternOfNumbers(FilterOperator op, const QString &bound)
+std::optional<QString> patternOfNumbers(ConditionTest op, const QString &bound)
 {
     static const QRegularExpression form(
         uR"(\A([-+]?)(?=\.?\d)0*(\d{0,30})(?:\.(\d{0,30}?)0*)?\z)"_s);
@@ -109,7 +109,7 @@ std::optional<QString> patternOfNumbers(FilterOperator op, const QString &bound)
 
 } // namespace
 
-std::optional<QString> patternOfComparison(FilterOperator op, const QString &bound)
+std::optional<QString> patternOfComparison(ConditionTest op, const QString &bound)
 {
     static const QRegularExpression isoDate(uR"(\A\d{4}-\d\d(?:-\d\d)?\z)"_s);
     static const QRegularExpression date(uR"(\A\d{8}(?:\d\d){0,3}\z)"_s);

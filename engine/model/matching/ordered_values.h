@@ -5,7 +5,7 @@
 /// Turns a comparison of a field with a number or a date into a regular expression, which the store
 /// and the panes match like any other. Thread-safe.
 
-#include "engine/model/matching/filter_words.h"
+#include "engine/model/matching/condition_text.h"
 
 #include <optional>
 
@@ -17,6 +17,6 @@ namespace millrace {
 ///
 /// Dates are compared by the digits that both have. A bound such as `1970` or `197003` compares
 /// dates as dates, and other values as numbers. A result such as `>10` is greater than 6.
-std::optional<QString> patternOfComparison(FilterOperator op, const QString &bound);
+std::optional<QString> patternOfComparison(ConditionTest op, const QString &bound);
 
 } // namespace millrace

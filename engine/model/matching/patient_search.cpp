@@ -2,13 +2,15 @@
 #include "engine/model/matching/patient_search.h"
 
 #include "engine/base/literals.h"
-#include "engine/model/matching/filter_words.h"
+#include "engine/model/matching/search_text.h"
 
 #include <QDate>
 #include <QLocale>
 #include <QRegularExpression>
 
 #include <algorithm>
+
+#include <ranges>
 
 namespace millrace {
 
@@ -140,11 +142,23 @@ bool isBornOn(const Patient &patient, const QByteArray &date)
     return born.startsWith(date);
 }
 
-bool isRequiredPatient(const FilterTerm &term)
+bool isRequiredPatient(const SearchTerm &term)
 {
-    const FilterKeyword *keyword = filterKeyword(term.key);
-    return keyword && keyword->key == FilterKey::Patient && term.op == FilterOperator::Colon
-        && !term.isNegated;
+    return term.hasKey(FilterKey::Patient) && !term.excludes()
+        && term.condition.comparison.values.size() == 1;
+}
+
+// Replaces each such condition in place, so that the rest of `line` stays as it was typed.
+QString withoutRequiredPatients(QString line,
+                                const std::function<QString(const QString &)> &replace)
+{
+    const std::vector<SearchTerm> terms = splitSearch(line);
+    for (const SearchTerm &term : terms | std::views::reverse) {
+        if (isRequiredPatient(term))
+            line.replace(term.start, term.length,
+                         replace(term.condition.comparison.values.front().text));
+    }
+    return line;
 }
 
 QString spacedPatientWords(QString text)
@@ -264,12 +278,6 @@ bool searchesPatient(const MessageQuery &query)
     return !searchedPatients(query).isEmpty();
 }
 
-bool hasPersonKey(const QString &text)
-{
-    static const QRegularExpression key(uR"((?<!\S)#p[0-9a-f]{8}(?!\S))"_s);
-    return text.contains(key);
-}
-
 QString personLabel(const Person &person, const std::function<QString(const QString &)> &shown)
 {
     const auto show = [&shown](const QString &text) { return shown ? shown(text) : text; };
@@ -312,32 +320,16 @@ QString personTerm(const Person &person)
 
 QString withOnlyPatient(const QString &line, const QString &term)
 {
-    QStringList parts;
-    for (const FilterTerm &each : splitFilter(line)) {
-        if (!isRequiredPatient(each))
-            parts += line.mid(each.start, each.length);
-        else if (!parts.contains(term))
-            parts += term;
-    }
-    return parts.join(u' ');
+    return withoutRequiredPatients(line, [&term](const QString &) { return term; });
 }
 
 QString withPatientAsText(const QString &line)
 {
-    QStringList parts;
-    for (const FilterTerm &term : splitFilter(line)) {
-        if (!isRequiredPatient(term)) {
-            parts += line.mid(term.start, term.length);
-            continue;
-        }
-
-        static const QRegularExpression plain(uR"(\A\w[\w./-]*\z)"_s,
-                                              QRegularExpression::UseUnicodePropertiesOption);
-        const QString words = spacedPatientWords(term.value);
-        for (const QString &word : words.split(u' ', Qt::SkipEmptyParts))
-            parts += word.contains(plain) ? word : u"\"%1\""_s.arg(word);
-    }
-    return parts.join(u' ');
+    return withoutRequiredPatients(line, [](const QString &patient) {
+        QStringList words = spacedPatientWords(patient).split(u' ', Qt::SkipEmptyParts);
+        std::ranges::transform(words, words.begin(), quotedConstant);
+        return words.join(u' ');
+    });
 }
 
 } // namespace millrace

@@ -80,8 +80,6 @@ private:
 QStringList searchedPatients(const MessageQuery &query);
 /// Returns whether `query` requires a patient.
 bool searchesPatient(const MessageQuery &query);
-/// Returns whether `text` has a key such as `#p1a2b3c4d`, with which version 1.5 chose a person.
-bool hasPersonKey(const QString &text);
 /// Returns a text such as "4711: Doe, Jane · 1944-02-11 (3); Roe, Jane (1)". `shown`, if set, gives
 /// the text to show for each piece of patient data.
 QString personLabel(const Person &person,

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/model/queries/message_query.h"
 
+#include <ranges>
+
 namespace millrace {
 
 static bool requiresTextIn(const MessageQuery &query, ContentType type)
@@ -16,6 +18,20 @@ std::vector<MetaDataId> MessageQuery::destinations() const
     return namesSource ? std::vector<MetaDataId>() : connectors;
 }
 
+std::vector<ContentCondition> MessageQuery::allContents() const
+{
+    std::vector<ContentCondition> all = contents;
+    for (const MessageQuery &part : alternatives | std::views::join)
+        all.append_range(part.allContents());
+    return all;
+}
+
+bool MessageQuery::readsColumns() const
+{
+    return !columns.empty() || std::ranges::any_of(excluded, &MessageQuery::readsColumns)
+        || std::ranges::any_of(alternatives | std::views::join, &MessageQuery::readsColumns);
+}
+
 bool MessageQuery::isSearch() const
 {
     using enum MessageStatus;
@@ -27,13 +43,13 @@ bool MessageQuery::isSearch() const
                               return status == Error || status == Filtered || status == Pending
                                   || status == Queued;
                           });
-    return !hasIndex || !withoutStatuses.empty() || (!connectors.empty() && statuses.empty())
-        || !attempts.isEmpty() || !revision.isEmpty() || !originalId.isEmpty()
-        || !importId.isEmpty() || hasRepair || wasRetried || !delay.isEmpty() || hasError
-        || hasWarning || hasAttachment || isProcessed.value_or(false) || !contents.empty()
-        || !columns.empty() || !causes.isEmpty() || !withoutCauses.isEmpty() || hasFailure == false
-        || hasWaiting == false || hasResolvedWarning || !warningCauses.isEmpty()
-        || !withoutWarningCauses.isEmpty()
+    return !hasIndex || hasParts() || !withoutStatuses.empty()
+        || (!connectors.empty() && statuses.empty()) || !attempts.isEmpty() || !revision.isEmpty()
+        || !originalId.isEmpty() || !importId.isEmpty() || hasRepair || wasRetried
+        || !delay.isEmpty() || hasError || hasWarning || hasAttachment
+        || isProcessed.value_or(false) || !contents.empty() || !columns.empty() || !causes.isEmpty()
+        || !withoutCauses.isEmpty() || hasFailure == false || hasWaiting == false
+        || hasResolvedWarning || !warningCauses.isEmpty() || !withoutWarningCauses.isEmpty()
         || (!outcomes.empty() && outcomes != std::vector{MessageOutcome::Failed});
 }
 

@@ -153,10 +153,20 @@ struct MessageQuery
     /// No condition. Of several patients, `patientField` names the one that matches these terms, or
     /// else those of searchedPatients().
     QStringList shownPatient = {};
+    /// One query of each list must match. They take the channel and `connectors` from this one, and
+    /// only their conditions count.
+    std::vector<std::vector<MessageQuery>> alternatives = {};
+    std::vector<MessageQuery> excluded = {}; ///< Likewise, but none of these may match.
 
     /// Returns the destinations that outcomes are about, and that reprocessing goes to by default.
     /// Empty means all. That includes a query that names the source, whose path is the whole one.
     std::vector<MetaDataId> destinations() const;
+    /// Returns whether it has `alternatives` or `excluded` queries.
+    bool hasParts() const { return !alternatives.empty() || !excluded.empty(); }
+    /// Returns `contents`, followed by those of all `alternatives`.
+    std::vector<ContentCondition> allContents() const;
+    /// Returns whether it, or one of its parts, compares a custom metadata column.
+    bool readsColumns() const;
     /// Returns whether the query cannot use an index and may have to scan many messages.
     bool isSearch() const;
     /// Returns whether it asks for repairs or for the text of an error. Then `causes` and the

@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <ranges>
 
 namespace millrace {
 
@@ -24,6 +25,8 @@ size_t searchHash(const MessageQuery &query)
         hash = qHashMulti(hash, condition.text, condition.field);
     for (const ColumnCondition &condition : query.columns)
         hash = qHashMulti(hash, condition.value.toText());
+    for (const MessageQuery &part : query.alternatives | std::views::join)
+        hash = qHashMulti(hash, searchHash(part));
     return hash;
 }
 
@@ -81,6 +84,12 @@ QString searchCriteria(const MessageQuery &query)
         if (isUsed)
             names += QString::fromLatin1(name);
     }
+    for (const MessageQuery &part : query.alternatives | std::views::join)
+        names += searchCriteria(part);
+    for (const MessageQuery &part : query.excluded)
+        names += searchCriteria(part);
+    names.removeAll(QString());
+    names.removeDuplicates();
     return names.join(u", "_s);
 }
 

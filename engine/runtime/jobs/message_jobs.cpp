@@ -97,15 +97,33 @@ Result<std::optional<QStringList>> namedWarningCauses(MessageReader &reader,
 
 // A message that a receiver has refused after an outage also has the error of the outage. Whoever
 // resolves the failures with that error does not mean the refusal.
-MessageSelection withPresentErrorsOnly(MessageSelection selection)
+void keepPresentErrorsOnly(MessageQuery &query)
 {
-    for (ContentCondition &condition : selection.query.contents) {
+    for (ContentCondition &condition : query.contents) {
         const bool asksForError = condition.wanted == Wanted::Present
             && std::ranges::count(condition.types, ContentType::ProcessingError) > 0;
         if (asksForError)
             std::erase(condition.types, ContentType::EarlierAttempts);
     }
-    return selection;
+    for (std::vector<MessageQuery> &parts : query.alternatives)
+        std::ranges::for_each(parts, keepPresentErrorsOnly);
+}
+
+// Returns whether an alternative of `query` names particular failures or warnings. Only those of
+// the query itself narrow what is resolved, so the others of a message would be resolved too.
+bool namesCauseInAlternative(const MessageQuery &query)
+{
+    const auto namesWarning = [](const ContentCondition &each) {
+        return each.wanted == Wanted::Present
+            && std::ranges::contains(each.types, ContentType::Warnings);
+    };
+    const auto namesCause = [&](const MessageQuery &part) {
+        return !part.causes.isEmpty() || !part.warningCauses.isEmpty()
+            || std::ranges::any_of(part.contents, namesWarning) || namesCauseInAlternative(part);
+    };
+    return std::ranges::any_of(query.alternatives, [&](const std::vector<MessageQuery> &parts) {
+        return std::ranges::any_of(parts, namesCause);
+    });
 }
 
 // Returns the selected messages by the connectors whose failures the request names. An empty list
@@ -228,9 +246,17 @@ Result<qint64> MessageJobs::resolve(const ResolveRequest &request, const JobCont
     if (resolves && note.isEmpty())
         return Error{ErrorCode::Invalid, u"A note must say how the failure was resolved"_s};
 
+    if (namesCauseInAlternative(request.messages.query)) {
+        return Error{
+            ErrorCode::Invalid,
+            u"With \"or\", it is unclear which failures and warnings are meant. List their "
+            "causes in one condition, as in cause is a, b"_s};
+    }
+
+    MessageSelection selection = request.messages;
+    keepPresentErrorsOnly(selection.query);
     const std::unique_ptr<MessageReader> reader = m_store.openReader();
-    ASSIGN_OR_RETURN(const std::vector<MessageId> ids,
-                     selectMessages(*reader, withPresentErrorsOnly(request.messages), control));
+    ASSIGN_OR_RETURN(const std::vector<MessageId> ids, selectMessages(*reader, selection, control));
     if (control.isStopped())
         return Error{ErrorCode::Stopped, JobControl::reason()};
 

@@ -215,8 +215,6 @@ Result<MessageMatcher> MessageMatcher::of(const MessageQuery &query, Columns col
     for (const ContentCondition &condition : query.contents) {
         Text text{condition, {}, {}};
         if (condition.kind == ContentCondition::Kind::Patient) {
-            if (hasPersonKey(condition.text)) // In a job that an earlier version has stored.
-                return Error{ErrorCode::Invalid, u"patient: no longer takes a key with #p"_s};
             text.patient.emplace(condition.text);
             text.condition.types = {ContentType::Raw};
             matcher.m_contents.push_back(std::move(text));

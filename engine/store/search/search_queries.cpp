@@ -571,6 +571,99 @@ Result<std::vector<MessageId>> newestWithRows(const ChannelRows &channel, const 
     return newestInRange({all.begin(), all.end()}, query, count);
 }
 
+Result<MessageMatcher> matcherFor(const ChannelRows &channel, const MessageQuery &query)
+{
+    const Result<qint64> lastEncrypted = query.columns.empty()
+        ? Result<qint64>(0)
+        : channel.number(
+              u"SELECT max(message_id) FROM d_mcm%1 WHERE millrace_encrypted IS NOT NULL"_s.arg(
+                  channel.local));
+    if (!lastEncrypted)
+        return lastEncrypted.error();
+    using Columns = MessageMatcher::Columns;
+    return MessageMatcher::of(query, *lastEncrypted > 0 ? Columns::Encrypted : Columns::Plain);
+}
+
+// A query that is ready to run, with its MessageQuery::alternatives and `excluded` ones.
+struct CompiledQuery
+{
+    MessageQuery query;
+    MessageMatcher matcher;
+    std::vector<std::vector<CompiledQuery>> alternatives = {};
+    std::vector<CompiledQuery> excluded = {};
+};
+
+Result<CompiledQuery> compileQuery(const ChannelRows &channel, const MessageQuery &query)
+{
+    ASSIGN_OR_RETURN(MessageMatcher matcher, matcherFor(channel, query));
+    CompiledQuery compiled{query, std::move(matcher)};
+    const auto addParts = [&](const std::vector<MessageQuery> &parts,
+                              std::vector<CompiledQuery> &list) -> Result<void> {
+        for (MessageQuery part : parts) {
+            part.connectors = query.connectors;
+            ASSIGN_OR_RETURN(CompiledQuery each, compileQuery(channel, part));
+            list.push_back(std::move(each));
+        }
+        return {};
+    };
+    for (const std::vector<MessageQuery> &parts : query.alternatives)
+        RETURN_IF_ERROR(addParts(parts, compiled.alternatives.emplace_back()));
+    RETURN_IF_ERROR(addParts(query.excluded, compiled.excluded));
+    return compiled;
+}
+
+bool readsCauses(const MessageQuery &query)
+{
+    return !query.causes.isEmpty() || !query.withoutCauses.isEmpty()
+        || !query.warningCauses.isEmpty() || !query.withoutWarningCauses.isEmpty();
+}
+
+Result<void> removeMatchesOfAny(const ChannelRows &channel, const std::vector<CompiledQuery> &parts,
+                                std::vector<MessageId> &ids);
+
+// Keeps those of the candidates() `ids` that meet the conditions which SQL cannot evaluate.
+Result<void> keepMatchingCandidates(const ChannelRows &channel, const CompiledQuery &compiled,
+                                    ContentScanner &scanner, std::vector<MessageId> &ids)
+{
+    const MessageQuery &query = compiled.query;
+    RETURN_IF_ERROR(removeMatchesOfAny(channel, compiled.excluded, ids));
+    if (!query.outcomes.empty() && !ids.empty())
+        RETURN_IF_ERROR(keepMatchingOutcomes(channel, query, ids));
+    RETURN_IF_ERROR(keepMatching(channel, compiled.matcher, scanner, ids));
+    if (includesUnreached(query) && !ids.empty())
+        RETURN_IF_ERROR(keepReachedOrBlocked(channel, query, ids));
+    if (readsCauses(query))
+        RETURN_IF_ERROR(keepMatchingCauses(channel, query, ids));
+
+    for (const std::vector<CompiledQuery> &parts : compiled.alternatives) {
+        std::vector<MessageId> misses = ids;
+        RETURN_IF_ERROR(removeMatchesOfAny(channel, parts, misses));
+        std::erase_if(ids, [&misses](MessageId id) { return std::ranges::contains(misses, id); });
+    }
+    return {};
+}
+
+Result<void> removeMatchesOfAny(const ChannelRows &channel, const std::vector<CompiledQuery> &parts,
+                                std::vector<MessageId> &ids)
+{
+    for (const CompiledQuery &part : parts) {
+        MessageQuery query = part.query;
+        query.ids = ids;
+        std::erase_if(query.ids, [&own = part.query.ids](MessageId id) {
+            return !own.empty() && !std::ranges::contains(own, id);
+        });
+        if (query.ids.empty())
+            continue;
+
+        ASSIGN_OR_RETURN(std::vector<MessageId> matches,
+                         candidates(channel, query, part.matcher, int(query.ids.size())));
+        ContentScanner scanner(channel, part.matcher);
+        RETURN_IF_ERROR(keepMatchingCandidates(channel, part, scanner, matches));
+        std::erase_if(ids, [&matches](MessageId id) { return std::ranges::contains(matches, id); });
+    }
+    return {};
+}
+
 // The state of one search.
 struct Matches
 {
@@ -585,12 +678,11 @@ struct Matches
 
 // Appends the newest matches of `query` until `found` is at its end.
 Result<void> addMatches(const ChannelRows &channel, MessageQuery query,
-                        const MessageMatcher &matcher, ContentScanner &scanner, Matches &found)
+                        const CompiledQuery &compiled, ContentScanner &scanner, Matches &found)
 {
-    const bool readsCauses = !query.causes.isEmpty() || !query.withoutCauses.isEmpty()
-        || !query.warningCauses.isEmpty() || !query.withoutWarningCauses.isEmpty();
-    const bool filters = matcher.readsContents() || matcher.readsColumns() || readsCauses
-        || !query.outcomes.empty() || includesUnreached(query);
+    const MessageMatcher &matcher = compiled.matcher;
+    const bool filters = matcher.readsContents() || matcher.readsColumns() || readsCauses(query)
+        || query.hasParts() || !query.outcomes.empty() || includesUnreached(query);
     const QStringList problemRows = query.ids.empty() ? problemRowsOf(channel.local, query)
                                                       : QStringList();
     const bool isPreselected = found.possible || !problemRows.isEmpty();
@@ -613,13 +705,7 @@ Result<void> addMatches(const ChannelRows &channel, MessageQuery query,
         else
             query.before = isLast ? query.since.value_or(0) : ids.back();
 
-        if (!query.outcomes.empty() && !ids.empty())
-            RETURN_IF_ERROR(keepMatchingOutcomes(channel, query, ids));
-        RETURN_IF_ERROR(keepMatching(channel, matcher, scanner, ids));
-        if (includesUnreached(query) && !ids.empty())
-            RETURN_IF_ERROR(keepReachedOrBlocked(channel, query, ids));
-        if (readsCauses)
-            RETURN_IF_ERROR(keepMatchingCauses(channel, query, ids));
+        RETURN_IF_ERROR(keepMatchingCandidates(channel, compiled, scanner, ids));
         ids.resize(std::min(ids.size(), found.limit - found.ids.size()));
         found.ids.insert(found.ids.end(), ids.begin(), ids.end());
         if (!found.isAtEnd() && found.deadline.hasExpired())
@@ -630,25 +716,9 @@ Result<void> addMatches(const ChannelRows &channel, MessageQuery query,
     return {};
 }
 
-Result<MessageMatcher> matcherFor(const ChannelRows &channel, const MessageQuery &query)
-{
-    const Result<qint64> lastEncrypted = query.columns.empty()
-        ? Result<qint64>(0)
-        : channel.number(
-              u"SELECT max(message_id) FROM d_mcm%1 WHERE millrace_encrypted IS NOT NULL"_s.arg(
-                  channel.local));
-    if (!lastEncrypted)
-        return lastEncrypted.error();
-    using Columns = MessageMatcher::Columns;
-    return MessageMatcher::of(query, *lastEncrypted > 0 ? Columns::Encrypted : Columns::Plain);
-}
-
 Result<void> search(const ChannelRows &channel, MessageQuery query, Matches &found)
 {
-    const Result<MessageMatcher> matcher = matcherFor(channel, query);
-    if (!matcher)
-        return matcher.error();
-
+    ASSIGN_OR_RETURN(const CompiledQuery compiled, compileQuery(channel, query));
     if (!query.outcomes.empty() && query.ids.empty()) {
         // A repair can move a message from one of the outcomes to another that was read before.
         SqlTransaction snapshot(channel.connection);
@@ -668,11 +738,11 @@ Result<void> search(const ChannelRows &channel, MessageQuery query, Matches &fou
     }
 
     std::vector<MetaDataColumn> columns;
-    if (!query.columns.empty()) {
+    if (query.readsColumns()) {
         ASSIGN_OR_RETURN(columns, Schema::metaDataColumns(channel.connection, channel.local));
     }
     const WordQuery words(query.ids.empty() ? query : MessageQuery(), columns);
-    ContentScanner scanner(channel, *matcher);
+    ContentScanner scanner(channel, compiled.matcher);
 
     while (!found.isAtEnd() && rest.highest >= rest.lowest) {
         const SearchIndex::Candidates possible = SearchIndex::candidates(channel, words, rest);
@@ -686,7 +756,7 @@ Result<void> search(const ChannelRows &channel, MessageQuery query, Matches &fou
                 query.since = lowest > 0 ? std::optional(lowest) : std::nullopt;
                 if (range.highest + 1 < unlimited)
                     query.before = range.highest + 1;
-                RETURN_IF_ERROR(addMatches(channel, query, *matcher, scanner, found));
+                RETURN_IF_ERROR(addMatches(channel, query, compiled, scanner, found));
                 range.highest = lowest - 1;
             }
         }
@@ -779,9 +849,10 @@ Result<std::vector<SearchGap>> gaps(const ChannelRows &channel, const MessageQue
     std::vector<SearchGap> found;
     MessageQuery query = wanted;
     query.contents.clear();
+    const std::vector<ContentCondition> contents = wanted.allContents();
     MessageId lowestId = 0;
     ASSIGN_OR_RETURN(const bool bounded, boundByDates(channel, query, lowestId));
-    if (!bounded || wanted.contents.empty())
+    if (!bounded || contents.empty())
         return found;
     ASSIGN_OR_RETURN(const MessageMatcher matcher, matcherFor(channel, query));
     ContentScanner scanner(channel, matcher);
@@ -805,7 +876,7 @@ Result<std::vector<SearchGap>> gaps(const ChannelRows &channel, const MessageQue
 
     if (const std::vector<MessageId> damaged = channel.skipped->of(channel.id); !damaged.empty())
         RETURN_IF_ERROR(addIfAny(Kind::Damaged, u"m.id IN (%1)"_s.arg(sqlList(damaged))));
-    if (std::ranges::none_of(wanted.contents, searchesStages))
+    if (std::ranges::none_of(contents, searchesStages))
         return found;
     const QString lacksRaw =
         u"NOT EXISTS (SELECT 1 FROM d_mc%1 x WHERE x.message_id = m.id AND x.metadata_id = 0 AND x.content_type = %2)"_s
@@ -819,7 +890,7 @@ Result<std::vector<SearchGap>> gaps(const ChannelRows &channel, const MessageQue
         return condition.kind == ContentCondition::Kind::Patient;
     };
     // An embedded document does not keep a search from reading the fields around it.
-    const bool readsText = std::ranges::any_of(wanted.contents, [&](const ContentCondition &each) {
+    const bool readsText = std::ranges::any_of(contents, [&](const ContentCondition &each) {
         return each.field.isEmpty() && !isOfPatient(each);
     });
     const auto hasUnreadBase64 = [readsText](const Content &raw) {
@@ -832,11 +903,11 @@ Result<std::vector<SearchGap>> gaps(const ChannelRows &channel, const MessageQue
         query.before = range.highest + 1;
         RETURN_IF_ERROR(addIfAny(Kind::NotStored, lacksRaw));
         ASSIGN_OR_RETURN(const std::vector<MessageId> newest, sample({}));
-        if (std::ranges::any_of(wanted.contents, isOfPatient)) {
+        if (std::ranges::any_of(contents, isOfPatient)) {
             ASSIGN_OR_RETURN(const MessageId example, exampleWithoutPatient(channel, newest));
             add(Kind::NoPatient, example);
         }
-        if (std::ranges::all_of(wanted.contents, isOfPatient))
+        if (std::ranges::all_of(contents, isOfPatient))
             continue;
 
         RETURN_IF_ERROR(addIfAny(Kind::Attachment, hasAttachment));

@@ -443,6 +443,14 @@ WordQuery::WordQuery(const MessageQuery &query, const std::vector<MetaDataColumn
             m_requirements.push_back({{Part{word}}});
     }
 
+    for (const std::vector<MessageQuery> &queries : query.alternatives) {
+        std::vector<WordQuery> words;
+        for (const MessageQuery &each : queries)
+            words.emplace_back(each, columns);
+        if (std::ranges::none_of(words, &WordQuery::isEmpty))
+            m_alternatives.push_back(std::move(words));
+    }
+
     // Most lists lack the longest word, and then the others need not be looked for.
     std::ranges::stable_sort(m_requirements, std::greater(), [](const Requirement &each) {
         return each.alternatives.front().text.size();
@@ -534,11 +542,8 @@ void WordQuery::requirePatient(const QString &words)
     }
 }
 
-ListedMessages WordQuery::candidatesIn(const QByteArray &list) const
+quint16 WordQuery::groupsIn(const QByteArray &list) const
 {
-    if (list.size() < wordsOffset)
-        return ListedMessages().set();
-
     quint16 groups = 0xffff;
     for (const Requirement &requirement : m_requirements) {
         quint16 possible = 0;
@@ -551,9 +556,24 @@ ListedMessages WordQuery::candidatesIn(const QByteArray &list) const
 
         groups &= possible;
         if (groups == 0)
-            break;
+            return 0;
     }
 
+    for (const std::vector<WordQuery> &alternatives : m_alternatives) {
+        quint16 possible = 0;
+        for (const WordQuery &each : alternatives)
+            possible |= each.groupsIn(list);
+        groups &= possible;
+    }
+    return groups;
+}
+
+ListedMessages WordQuery::candidatesIn(const QByteArray &list) const
+{
+    if (list.size() < wordsOffset)
+        return ListedMessages().set();
+
+    const quint16 groups = groupsIn(list);
     ListedMessages candidates;
     for (int position = 0; position < wordListMessages; ++position) {
         const bool isLeftOut = (uchar(list[position / 8]) >> (position % 8)) & 1;

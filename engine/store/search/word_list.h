@@ -99,7 +99,7 @@ public:
     WordQuery(const MessageQuery &query, const std::vector<MetaDataColumn> &columns);
 
     /// Returns true if no list can help, as for a negation or a regular expression.
-    bool isEmpty() const { return m_requirements.empty(); }
+    bool isEmpty() const { return m_requirements.empty() && m_alternatives.empty(); }
     /// Returns the messages of a result of WordListBuilder::finish() that may match.
     ListedMessages candidatesIn(const QByteArray &list) const;
 
@@ -123,7 +123,10 @@ private:
     void requireCondition(const QString &label);
     void requirePatient(const QString &words);
 
+    quint16 groupsIn(const QByteArray &list) const;
+
     std::vector<Requirement> m_requirements;
+    std::vector<std::vector<WordQuery>> m_alternatives; ///< See MessageQuery::alternatives.
 };
 
 } // namespace millrace

@@ -347,9 +347,7 @@ def all_channels_are_searched_and_their_errors_grouped(box):
     check_searches()
     box.engine.stop()
     check_searches()
-    assert (
-        b"Unknown keyword" in box.run("errors", "--all-channels", "--query", "a:1", code=1).stderr
-    )
+    assert b"is no keyword" in box.run("errors", "--all-channels", "--query", "a=1", code=1).stderr
     box.run("messages", "--tag", "unknown", code=1)
 
 

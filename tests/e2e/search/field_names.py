@@ -198,8 +198,10 @@ def a_missing_index_in_a_rule_means_the_first(w):
 @check
 def a_missing_field_of_a_record_is_empty(w):
     table, edi = stored(w, [("DELIMITED", "a,1\n"), ("EDI/X12", "UNH*1~")])
-    assert table.is_found("//row/column5=") and not table.is_found("//Patient/name=")
-    assert edi.is_found("NAD-2=") and not edi.is_found("PV1-2=")
+    assert table.is_found("//row/column5 is empty") and not table.is_found(
+        "//Patient/name is empty"
+    )
+    assert edi.is_found("NAD-2 is empty") and not edi.is_found("PV1-2 is empty")
 
 
 @check

@@ -67,7 +67,7 @@ def a_field_means_raw_unless_it_has_a_stage(box):
     expect({name: row[name] for name in cells}, cells)
     expect(row["sent[D1]:PID-1"], "1")
 
-    assert b"all:" in box.run("messages", "--channel", "out", "--field", "MSH-3=EHR").stderr
+    expect(box.json("messages", "--channel", "out", "--field", "MSH-3=EHR"), [])
     expect(len(box.json("messages", "--channel", "out", "--field", "all:MSH-3=EHR")), 3)
 
 
@@ -78,7 +78,7 @@ def a_negated_field_does_not_match_another_format(box):
     box.send_all("c", [order(1), x12, '{"a": 1}', "<a>1</a>", "plain text"])
     for query, found in (
         ("PV1-2!=I", 1),
-        ("PID-8=", 1),
+        ("PID-8 is empty", 1),
         ("-CLM-1=7", 2),
         ("$.a!=2", 3),
         ("/a!=2", 4),
@@ -99,7 +99,7 @@ def x12_has_the_same_fields_as_xml(box):
             "ST-1=837",
             "ISA-6=A",
             "N3[2]-1=A&B",
-            "N3[2]-2=",
+            "N3[2]-2 is empty",
             "SV1-1.2=99213",
             "SV1-1=HC^99213",
             "CLM-1!=7",

@@ -183,8 +183,7 @@ def all_words_must_be_whole_words_of_one_patient(box):
         "patient:Ann Lee": "in quotes",
         "patient:Le*": "whole words",
         "patient:1,2": "one patient",
-        "patient:": "expects a name",
-        'patient:"Lee Ann 1 #p0a1b2c3d"': "identifier alone",
+        "patient:": "needs a value",
     }.items():
         done = box.run("messages", "--channel", "c", "--query", query, code=None)
         assert done.returncode != 0 and advice in done.stderr.decode(), (query, done.stderr)

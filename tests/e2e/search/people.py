@@ -184,10 +184,8 @@ def what_a_warning_does_not_cover_is_still_shown(box):
     for query, text in ("100", "Brown"), ("500", 'patient:"501"'), ("700", "given names differ"):
         assert text in search("patient:" + query)[1], query
     assert 'patient:"601"' in search("patient:600 raw:ORU")[1]
-    assert 'patient:"Muller"' in search("patient:Mueller")[1]
-    assert 'patient:"Mueller"' in search("patient:Müller")[1]
     assert search("patient:Blake")[0] == 0
-    assert "ICD10" in search("ICD10=", code=None)[1] and search("ICD10=", code=None)[0] == 0
+    assert "ICD10" in search("ICD10=E11", code=None)[1] and search("ICD10=E11", code=None)[0] == 0
 
 
 if __name__ == "__main__":

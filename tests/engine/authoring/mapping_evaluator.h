@@ -445,7 +445,7 @@ private:
             case OneOf: return condition.values.contains(text);
             case NoneOf: return !condition.values.contains(text);
             case Contains: return hasPart;
-            case ContainsNone: break;
+            default: break;
             }
             return !hasPart;
         };

@@ -10,6 +10,7 @@ millrace_add_module_tests(foundation_tests
     DEPENDS
         millrace_db
         millrace_event_bus
+        millrace_matching
         millrace_fhir
         millrace_model
         PkgConfig::libxml2

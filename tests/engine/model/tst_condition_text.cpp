@@ -48,7 +48,10 @@ private Q_SLOTS:
                  {"no show is Y", R"(no show is "Y")"},
                  {"any bed is free is Y", R"(any bed is free is "Y")"},
                  {"A is x, where B is y and any C != z",
-                  R"(A is "x" where B is "y" and any C is not "z")"}});
+                  R"x(A is "x" where (B is "y" and any C is not "z"))x"},
+                 {"PID-8 not in (F, M)", R"(PID-8 is not "F", "M")"},
+                 {"PID-8 == F", R"(PID-8 is "F")"},
+                 {"PID-8 is after hours", R"(PID-8 is "after hours")"}});
     }
     void eachSpellingHasOneLabel()
     {
@@ -81,7 +84,10 @@ private Q_SLOTS:
                  {"A is one of x, y", "only the values"},
                  {"A is greater than 5", "numbers"},
                  {"A is > 5", "numbers"},
-                 {"A >= 5", "numbers"}});
+                 {"A >= 5", "numbers"},
+                 {"PID-7 is before 20080101", "numbers"},
+                 {"PID-3 is F*", "no wildcard"},
+                 {"PID-3 ends with Y", "Only a search"}});
     }
     void whatHasTwoReadingsIsRefused()
     {

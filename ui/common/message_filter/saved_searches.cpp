@@ -2,7 +2,7 @@
 #include "ui/common/message_filter/saved_searches.h"
 
 #include "engine/base/literals.h"
-#include "engine/model/matching/field_stage.h"
+#include "engine/model/matching/search_migration.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -17,7 +17,7 @@ namespace {
 
 QString settingOfSearches(const SecretKey &key, const ChannelId &channel)
 {
-    return u"messages/%1/searches2-%2"_s.arg(channel, key.id());
+    return u"messages/%1/searches3-%2"_s.arg(channel, key.id());
 }
 
 // Stored as a JSON array of alternating names and filters.
@@ -49,16 +49,19 @@ std::vector<SavedSearch> savedSearches(const SecretKey &key, const ChannelId &ch
     };
     QStringList list = decrypted(settingOfSearches(key, channel));
 
-    // Up to version 1.3, a field was searched in all stages.
+    const auto migrate = [&](const QString &name, const QStringList &earlier,
+                             SavedGrammar grammar) {
+        for (qsizetype i = 0; i + 1 < earlier.size(); i += 2)
+            list << earlier[i] << migratedSearch(earlier[i + 1], grammar);
+        if (!earlier.isEmpty() && storeSearchList(key, channel, list))
+            settings.remove(name);
+    };
     const QString plain = u"messages/%1/searches"_s.arg(channel);
     const QString encrypted = plain + u'-' + key.id();
-    const QStringList earlier = settings.value(plain).toStringList() + decrypted(encrypted);
-    for (qsizetype i = 0; i + 1 < earlier.size(); i += 2)
-        list << earlier[i] << upgradedFilter(earlier[i + 1]);
-    if (!earlier.isEmpty() && storeSearchList(key, channel, list)) {
-        settings.remove(plain);
-        settings.remove(encrypted);
-    }
+    const QString withStages = plain + u"2-"_s + key.id();
+    migrate(withStages, decrypted(withStages), SavedGrammar::WithoutConnectives);
+    migrate(plain, settings.value(plain).toStringList(), SavedGrammar::WithoutStages);
+    migrate(encrypted, decrypted(encrypted), SavedGrammar::WithoutStages);
 
     std::vector<SavedSearch> searches;
     for (qsizetype i = 0; i + 1 < list.size(); i += 2)

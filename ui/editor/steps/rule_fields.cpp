@@ -163,8 +163,10 @@ struct TypedRule
 bool beginsWithField(const QString &typed, const RuleContext &context)
 {
     const QString head = splitOutsideQuotes(typed, u" where "_s).front();
-    const Result<WrittenCondition> condition = parseCondition(
-        head, {ruleSyntaxIn(context).isField, ConditionSyntax::Values::AlwaysTexts});
+    const Result<WrittenCondition> condition = parseCondition(head,
+                                                              {ruleSyntaxIn(context).isField,
+                                                               ConditionSyntax::Values::AlwaysTexts,
+                                                               ConditionSyntax::Tests::All});
     static const QRegularExpression ordering(uR"(\s*[<>].*)"_s);
     return !rulePath(QString(head).remove(ordering), context).empty()
         || (condition && !rulePath(condition->comparison.field, context).empty());

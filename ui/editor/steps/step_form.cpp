@@ -5,8 +5,8 @@
 #include "engine/base/check.h"
 #include "engine/base/literals.h"
 #include "engine/model/matching/field_stage.h"
-#include "engine/model/matching/filter_words.h"
 #include "engine/model/matching/message_filter.h"
+#include "engine/model/matching/search_text.h"
 #include "engine/model/scripts/script_text.h"
 #include "ui/common/code_editor/script_editor.h"
 #include "ui/common/core/inline_or_async.h"
@@ -298,14 +298,14 @@ QString StepForm::matchingSearch() const
         return {};
 
     const QString label = authoring::conditionLabelOf(*step());
-    const std::vector<FilterTerm> terms = splitFilter(label);
-    const bool isCondition = terms.size() == 1 && terms.front().op == FilterOperator::Words
+    const std::vector<SearchTerm> terms = splitSearch(label);
+    const bool isCondition = terms.size() == 1 && terms.front().kind == SearchTerm::Kind::Field
         && terms.front().isQuoted && parseMessageFilter(label, m_document.channel()).isValid();
     if (!isCondition)
         return {};
 
     // If Raw lacks these segments, the search reads the responses, which the rule never sees.
-    const QString segment = segmentOfPath(terms.front().key);
+    const QString segment = segmentOfPath(terms.front().condition.comparison.field);
     return segment == u"MSA" || segment == u"ERR" ? QString() : label;
 }
 

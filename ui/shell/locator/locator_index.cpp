@@ -5,8 +5,8 @@
 #include "engine/authoring/connector_types.h"
 #include "engine/authoring/mapping/steps.h"
 #include "engine/base/literals.h"
-#include "engine/model/matching/filter_words.h"
 #include "engine/model/matching/patient_search.h"
+#include "engine/model/matching/search_text.h"
 #include "ui/common/channel_commands/channel_commands.h"
 #include "ui/common/core/command_registry.h"
 #include "ui/common/core/message_text.h"
@@ -111,10 +111,11 @@ std::vector<LocatorItem> administratorItems(const QString &typed, const CommandR
 
 bool mayNamePatient(const QString &typed)
 {
-    const auto isPlain = [](const FilterTerm &term) {
-        return term.key.isEmpty() && !term.isNegated;
+    const auto isPlain = [](const SearchTerm &term) {
+        return term.kind == SearchTerm::Kind::Text && !term.isNegated
+            && term.problem.message.isEmpty();
     };
-    return std::ranges::all_of(splitFilter(typed), isPlain) && !typed.contains(u'*')
+    return std::ranges::all_of(splitSearch(typed), isPlain) && !typed.contains(u'*')
         && !PatientSearch(typed).isEmpty();
 }
 

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Tests the message filter's grammar, error messages and completion.
+// Tests the message filter's grammar, error messages and labels.
 #include "engine/base/literals.h"
 #include "engine/model/matching/field_search.h"
 #include "engine/model/matching/filter_time.h"
-#include "engine/model/matching/filter_words.h"
 #include "engine/model/matching/message_filter.h"
+#include "engine/model/matching/search_migration.h"
+#include "engine/model/matching/search_text.h"
 #include "tests/support/test_main.h"
-#include "ui/common/message_filter/filter_completion.h"
 #include "ui/common/message_filter/saved_searches.h"
 
 #include <QScopeGuard>
@@ -120,15 +120,14 @@ QString described(const MessageQuery &q)
             text += QLatin1String(" exactly");
         parts += text;
     }
+    for (const std::vector<MessageQuery> &alternatives : q.alternatives) {
+        QStringList each;
+        std::ranges::transform(alternatives, std::back_inserter(each), described);
+        parts += u"(%1)"_s.arg(each.join(u" | "_s));
+    }
+    for (const MessageQuery &excluded : q.excluded)
+        parts += u"except (%1)"_s.arg(described(excluded));
     return parts.join(QLatin1String("; "));
-}
-
-QStringList texts(const FilterChoices &choices)
-{
-    QStringList list;
-    for (const FilterChoice &choice : choices.choices)
-        list += choice.text;
-    return list;
 }
 
 } // namespace
@@ -153,8 +152,10 @@ private Q_SLOTS:
     void termsComeIn_data();
     void termsComeIn();
     void termsAreReadBack();
-    void completes_data();
-    void completes();
+    void labels_data();
+    void labels();
+    void conditionsOnOneItemAreMerged();
+    void savedSearchesKeepTheirMeaning();
     void savedSearchesAreKept();
     void savedSearchesOfVersion16AreRead();
 };
@@ -169,7 +170,14 @@ void tst_MessageFilter::asks_data()
     row("", "");
     row("status:E,q", "status EQ");
     row("status:error,sent", "status ES");
-    row("status:E status:Q", "status EQ");
+    row("status:E status:Q", "status E; (status Q)");
+    row("status = E or status is queued", "(status E | status Q)");
+    row("not (status:E or id < 5)", "without E; except (id 0..5)");
+    row("not (mrn is 1 and smith)", "(not MRN = 1 | not text 'smith')");
+    row("id < 10", "id 0..10");
+    row("received > 2026-11-28", "from 11-29 00:00:00.000");
+    row("destination is D2 Lab", "at 2");
+    row("nothing:12 http://x", "text 'nothing:12'; text 'http://x'");
     row("-status:F", "without F");
     row("status:E connector:\"d2 lab\"", "status E; at 2");
     row("connector:3", "at 3");
@@ -223,8 +231,8 @@ void tst_MessageFilter::asks_data()
     row("raw~\"OBX\\|5\"", "pattern 1 'OBX\\|5'");
     row("text!~^ZPD", "not pattern '^ZPD'");
     row("-raw~x", "not pattern 1 'x'");
-    row("mrn=146,12*", "MRN ~ \\A(?s:146)\\z|\\A(?s:12.*)\\z");
-    row("mrn=1, 2", "MRN ~ \\A(?s:1)\\z|\\A(?s:2)\\z");
+    row("mrn=146,12*", "MRN ~ (?:\\A146\\z)|(?:\\A12)");
+    row("mrn=1, 2", "MRN ~ \\A1\\z|\\A2\\z");
     row("-mrn==\"a,b\",c*", "not MRN ~ \\A(?-i:a\\,b)\\z|\\A(?-i:c\\*)\\z");
     row("mrn=\"a,b\"", "MRN = a,b");
     row("CLM01=A1", "text CLM-1 'A1'");
@@ -233,7 +241,7 @@ void tst_MessageFilter::asks_data()
     row("-OBX[2]-5:\"a b\"", "not text OBX[2]-5 'a b'");
     row("/a/b[2]/@c!~^1", "not pattern /a/b[2]/@c '^1'");
     row("$.name[0].family=a*", "text $.name[0].family 'a*'");
-    row("PID-8=", "not pattern PID-8 '[^&^]'");
+    row("PID-8 is empty", "not pattern PID-8 '[^&^]'");
     row("\"PID-5.1=x\"", "text 'PID-5.1=x'");
     row("mrn=123", "MRN = 123");
     row("MRN:123", "MRN = 123");
@@ -244,11 +252,11 @@ void tst_MessageFilter::asks_data()
     row("mrn==12*", "MRN = 12* exactly");
     row("mrn~^1", "MRN ~ ^1");
     row("mrn!~^1", "not MRN ~ ^1");
-    row("mrn=", "not MRN has value");
-    row("mrn!=", "MRN has value");
+    row("mrn is empty", "not MRN has value");
+    row("mrn exists", "MRN has value");
     row("mrn>5", "MRN > 5");
     row("weight>=70.5", "WEIGHT >= 70.5");
-    row("weight!=", "WEIGHT has value");
+    row("weight!=\"\"", "WEIGHT has value");
     row("urgent=yes", "URGENT = true");
     row("urgent!=true", "not URGENT = true");
     row("admitted=today", "ADMITTED within 11-30 00:00:00.000 to 12-01 00:00:00.000");
@@ -267,6 +275,9 @@ void tst_MessageFilter::asks()
     QTEST(described(filter.query(u"c1"_s)), "query");
     QCOMPARE(filter.query(u"c1"_s).channelId, u"c1"_s);
     QCOMPARE(filter.isEmpty(), line.isEmpty());
+    const QString label = searchLabel(splitSearch(line, channel()));
+    QTEST(described(parseMessageFilter(label, channel(), now).conditions), "query");
+    QCOMPARE(searchLabel(splitSearch(label, channel())), label);
     int end = 0;
     for (const FilterWord &word : filter.words) {
         QVERIFY(word.start >= end && word.length > 0);
@@ -283,59 +294,58 @@ void tst_MessageFilter::reportsErrors_data()
         QTest::newRow(line) << QString::fromUtf8(line) << QString::fromUtf8(problem);
     };
     row("status:X", "“X” is not a status: R received");
-    row("status:", "expects letters or names");
-    row("status=E", "status must be followed by a colon");
+    row("status:", "status needs a value");
+    row("status>E", "Compare status with “is”");
+    row("status is failed", "outcome is failed");
     row("id:abc", "id: expects a number or a range");
     row("id:..", "id: expects a number");
     row("id:0", "id: expects a number");
-    row("id:5,x", "id: takes one list");
-    row("id:5,6 id:6,7", "id: takes one list");
+    row("id:5,x", "id: expects a number");
     row("id:9..1", "ends before it begins");
     row("connector:X", "“X” is not a connector of this channel: Source, Archive, D2 Lab");
     row("connector:Archive,X", "“X” is not a connector");
-    row("connector:", "not a connector of this channel");
-    row("-id:5", "not id:");
+    row("connector:", "connector needs a value");
+    row("-connector:Archive", "cannot be negated");
+    row("id:1 or connector:Archive", "where the whole search looks");
     row("after:someday", "after: expects a time: today, yesterday");
     row("has:nothing",
         "has: expects error, failure, waiting, warning, resolved-warning, repair or attachment");
     row("delay>5", "delay expects a duration");
     row("processed:perhaps", "yes or no");
     row("attempts:-1", "expects a number");
-    row("raw:", "raw: expects search text");
+    row("raw:", "raw needs a value");
     row("raw~(", "“(” is not a valid regular expression");
     row("mrn~[", "“[” is not a valid regular expression");
-    row("text>5", "text must be followed by a colon, or by ~");
+    row("text>5", "Write text contains");
     row("weight=heavy", "weight expects a number, not “heavy”");
     row("weight~5", "weight is not a text column");
     row("urgent=7", "urgent expects true or false");
     row("urgent>true", "urgent expects true or false");
     row("admitted=never", "admitted expects a time");
-    row("mrn=1,2, smith", "Commas list values");
     row("mrn=1, -smith", "Commas list values");
     row("mrn=1, status:E", "Commas list values");
-    row("weight=1,2", "Commas list values");
+    row("weight=1,2", "with one value");
     row("PID-0=Probanda", "Write a path as in");
     row("msg['PID']=x", "Write a path as in");
-    row("PID-7>soon", "with =, != or ~");
+    row("PID-7>soon", "take a number");
     row("PID-7>19701340", "or a date such as");
     row("OBX-5>6,5", "take a number such as 6.5");
-    row("400100 OR 400107", "as in any:400100,400107");
-    row("smith or jones", "as in any:400100,400107");
-    row("400100 AND ORU", "“and” is not needed");
-    row("400100 NOT ORU", "“-” to negate a term");
     row("PID-8=F,", "Commas list values");
-    row("icd10=E11", "Unknown keyword");
+    row("icd10=E11", "is no keyword, column or field");
     row("PID-5~(", "not a valid regular expression");
-    for (const char *spaced : {"mrn = 1", "id < 10", "id <10", "id >= 10", "id <> 10", "id : 10",
-                               "PID-5 ~ Lee", "PID-5 !~Lee", "OBX-5 >6"})
-        row(spaced, "without spaces");
     row("mrn>", "needs a value to compare with");
-    row("status:E or status:Q", "“or” is not supported: list statuses with commas");
-    row("smith OR status:Q", "“or” is not supported");
-    row("status:E and smith", "“and” is not needed");
-    row("not status:F", "“-” to negate a term");
-    row("nothing:12", "Unknown keyword “nothing”");
-    row("http://x", "use quotes");
+    row("PID-8=", "write PID-8 is empty");
+    row("PID-8 is status:E", "needs a value");
+    row("PID-8 is and status:E", "needs a value");
+    row("PID-5 is Sm*", "no wildcard");
+    row("status:E smith or id:5", "Say with parentheses");
+    row("status:E and", "a condition on each side");
+    row("(status:E or id:5", "not closed");
+    row("status is E)", "closes nothing");
+    row("OBX-5 > 6 where OBX-3 is K and OBX-11 is F", "Put parentheses around");
+    row("OBX-5 > 6 where status:E", "After “where”");
+    row("OBX-5 where OBX-3 is K", "whole condition before");
+    row("foo = 1", "is no keyword");
     row("foo=1", "columns are mrn, weight, urgent, admitted, accession_no, raw");
 }
 
@@ -352,7 +362,7 @@ void tst_MessageFilter::readsFieldsAsScriptsSpellThem()
 {
     for (const auto &[line, field] :
          {std::pair("PID.3.1=7", "PID-3.1"),
-          {"-pid.8=F", "pid-8"},
+          {"-pid.8=F", "PID-8"},
           {"sent[Archive]:OBX[2].5=7", "OBX[2]-5"},
           {"OBX.5 where OBX.3.1 is ABC.1>6", "OBX-5 where OBX-3.1 is ABC.1"},
           {"PID.3.1", ""},
@@ -513,6 +523,8 @@ void tst_MessageFilter::termsComeIn_data()
     row("twice the same", "-status:E", "-status:E", "-status:E");
     row("takes out", "status:E connector:2 x", "status:Q connector:", "status:Q x");
     row("nothing to take out", "x", "connector:", "x");
+    row("beside or", "id:1 or id:2", "x", "(id is \"1\" or id is \"2\") x");
+    row("behind a value in words", "mrn is a b", "c", "mrn is \"a b\" c");
     row("quotes stay", "raw:\"a b\"", "sent:\"c d\"", "raw:\"a b\" sent:\"c d\"");
 }
 
@@ -520,7 +532,7 @@ void tst_MessageFilter::termsComeIn()
 {
     QFETCH(QString, line);
     QFETCH(QString, terms);
-    QTEST(withFilterTerms(line, terms), "result");
+    QTEST(withFilterTerms(line, terms, channel()), "result");
 }
 
 void tst_MessageFilter::termsAreReadBack()
@@ -534,7 +546,7 @@ void tst_MessageFilter::termsAreReadBack()
                          &admitted = config.metaDataColumns[3];
     QCOMPARE(read(columnTerm(mrn, u"a \"b\" c"_s, Wanted::Present)), u"MRN = a \"b\" c"_s);
     QCOMPARE(read(columnTerm(mrn, u"“a”"_s, Wanted::Present)), u"MRN = “a”"_s);
-    QCOMPARE(read(columnTerm(mrn, u"12*"_s, Wanted::Present)), u"MRN = 12* exactly"_s);
+    QCOMPARE(read(columnTerm(mrn, u"12*"_s, Wanted::Present)), u"MRN = 12*"_s);
     QCOMPARE(read(columnTerm(mrn, u"x"_s, Wanted::Absent)), u"not MRN = x"_s);
     QCOMPARE(read(columnTerm(mrn, {}, Wanted::Present)), u"not MRN has value"_s);
     QCOMPARE(read(columnTerm(mrn, {}, Wanted::Absent)), u"MRN has value"_s);
@@ -542,7 +554,8 @@ void tst_MessageFilter::termsAreReadBack()
     const Value date = DateValue{now.toMSecsSinceEpoch()};
     QCOMPARE(read(columnTerm(admitted, date, Wanted::Present)),
              u"ADMITTED within 11-30 16:20:05.250 to 11-30 16:20:05.251"_s);
-    QCOMPARE(columnTerm(config.metaDataColumns[4], u"7"_s, Wanted::Present), u"accession_no=7"_s);
+    QCOMPARE(columnTerm(config.metaDataColumns[4], u"7"_s, Wanted::Present),
+             u"accession_no is \"7\""_s);
     QCOMPARE(read(contentTerm(u"raw"_s, u"a \"b\"\r\nsecond"_s, Wanted::Absent)),
              u"not text 1 'a \"b\"'"_s);
     for (const ConnectorConfig &destination : config.destinations)
@@ -556,61 +569,82 @@ void tst_MessageFilter::termsAreReadBack()
     QCOMPARE(contentKeyword(ContentType::Sent), u"sent"_s);
 }
 
-void tst_MessageFilter::completes_data()
+void tst_MessageFilter::labels_data()
 {
-    QTest::addColumn<QString>("before");
-    QTest::addColumn<int>("start");
-    QTest::addColumn<QString>("first"); // of the choices
-    QTest::addColumn<QString>("absent"); // from them
-    const auto row = [](const char *before, int start, const char *first, const char *absent = "") {
-        QTest::newRow(before) << QString::fromUtf8(before) << start << QString::fromUtf8(first)
-                              << QString::fromUtf8(absent);
+    QTest::addColumn<QString>("line");
+    QTest::addColumn<QString>("label");
+    const auto row = [](const char *line, const char *label) {
+        QTest::newRow(line) << QString::fromUtf8(line) << QString::fromUtf8(label);
     };
-    row("", 0, "status:");
-    row("st", 0, "status:", "id:");
-    row("resp", 0, "response:");
-    row("x ", 2, "status:");
-    row("x -st", 3, "status:");
-    row("-", 1, "status:", "id:");
-    row("mr", 0, "mrn=");
-    row("acc", 0, "accession_no=");
-    row("status:", 7, "received");
-    row("status:e,q", 9, "queued", "error");
-    row("status:pen", 7, "pending", "error");
-    row("connector:", 10, "Source");
-    row("connector:la", 10, "\"D2 Lab\"", "Source");
-    row("connector:\"D2", 10, "\"D2 Lab\"", "Archive");
-    row("after:t", 6, "today", "24h");
-    row("on:", 3, "today", "24h");
-    row("has:", 4, "error");
-    row("processed:n", 10, "no", "yes");
-    row("mrn=", 4, "000123");
-    row("mrn=9", 4, "\"9 9\"", "000123");
-    row("urgent=", 7, "true");
-    row("raw:", 4, "");
-    row("raw~x", 5, "");
-    row("zzz", 0, "");
-    row("\"st", 0, "");
+    row("MSH-4 = NORTH", R"(MSH-4 is "NORTH")");
+    row("PID-5.1 is Van Dyke, Lee status:E",
+        R"(PID-5.1 is "Van Dyke", "Lee" and status is "error")");
+    row("PID-5.1=Van Dyke", R"(PID-5.1 is "Van" and "Dyke")");
+    row("PID-5.1=\"Sm*\"", R"(PID-5.1 starts with "Sm")");
+    row("PID-5.1 is \"Sm*\"", R"(PID-5.1 is "Sm*")");
+    row("PID-5.1!=S*.h", R"(PID-5.1 does not match "(?s)\AS.*\.h\z")");
+    row("OBR-24 not in (CT, MR)", R"(OBR-24 is not "CT", "MR")");
+    row("ORC-5 is in progress", R"(ORC-5 is "in progress")");
+    row("PID-11.4 is OR and MSH-9.2=A01 or A04", R"(PID-11.4 is "OR" and MSH-9.2 is "A01", "A04")");
+    row("PV1-7 is empty and (A01 or A04)", R"(PV1-7 is empty and ("A01" or "A04"))");
+    row("sent[Archive]:PV1-3 is \"UNKNOWN\"", R"(sent[Archive]:PV1-3 is "UNKNOWN")");
+    row("OBX-5 > 6 where OBX-3 is 2823-3", R"(OBX-5 > 6 where OBX-3 is "2823-3")");
+    row("OBX-5 where OBX-3.1 is K>6", R"(OBX-5 > 6 where OBX-3.1 is exactly "K")");
+    row("OBX-5>6 where OBX-3=K OBX-11=F", R"((OBX-5 > 6 where OBX-3 is "K") and OBX-11 is "F")");
+    row("PID-7 is before 20080101", "PID-7 < 20080101");
+    row("delay:>1m", "delay > 1m");
+    row("-has:error after:2h", "not has:error and after:2h");
+    row("id:5 or (smith)", R"((id is "5" or text:"smith"))");
+    row("raw:a,b raw=c", R"(raw:"a,b" and raw is "c")");
+    row("MSH-4=LAB not detected", R"(MSH-4 is "LAB" and "not" and "detected")");
 }
 
-void tst_MessageFilter::completes()
+void tst_MessageFilter::labels()
 {
-    QFETCH(QString, before);
-    QFETCH(QString, first);
-    QFETCH(QString, absent);
-    const auto values = [](const QString &column) {
-        return column == QLatin1String("MRN") ? QStringList{u"000123"_s, u"9 9"_s} : QStringList();
+    QFETCH(QString, line);
+    QFETCH(QString, label);
+    QCOMPARE(parseMessageFilter(line, channel(), now).problem(), QString());
+    QCOMPARE(searchLabel(splitSearch(line, channel())), label);
+    QCOMPARE(searchLabel(splitSearch(label, channel())), label);
+}
+
+void tst_MessageFilter::conditionsOnOneItemAreMerged()
+{
+    const auto merged = [](const QString &line) {
+        const std::vector<SearchTerm> terms = splitSearch(line);
+        const std::optional<SearchTerm> term = mergedTerm(terms.at(0), terms.at(1));
+        return term ? searchLabel(*term) : QString();
     };
-    const FilterChoices choices = filterChoices(before, channel(), values);
-    const QStringList offered = texts(choices);
-    if (first.isEmpty()) {
-        QCOMPARE(offered, QStringList());
-        return;
+    const QString potassium = uR"(sent:OBX-5 > 6 where OBX-3 is "K")"_s;
+    QCOMPARE(merged(u"sent:OBX-3=K sent:OBX-5>6"_s), potassium);
+    QCOMPARE(searchLabel(separatedTerms(splitSearch(potassium).at(0))),
+             uR"(sent:OBX-3 is "K" and sent:OBX-5 > 6)"_s);
+    QCOMPARE(merged(u"PID-3.5=MR PID-3.1=7"_s), uR"(PID-3.1 is "7" where PID-3.5 is "MR")"_s);
+    // As the tested part, a negation would also hold for a message without potassium.
+    QCOMPARE(merged(u"OBX-3=K OBX-11!=X"_s), uR"(OBX-3 is "K" where OBX-11 is not "X")"_s);
+    for (const QString &line : {u"PID-5=a PID-8=F"_s, u"OBX-3=K OBX-3=NA"_s, u"$.a=1 $.b=2"_s,
+                                u"OBX-3=K sent:OBX-5=1"_s, u"OBX-3!=K OBX-5!=1"_s})
+        QCOMPARE(merged(line), QString());
+}
+
+void tst_MessageFilter::savedSearchesKeepTheirMeaning()
+{
+    for (
+        const auto &[saved, meaning] :
+        {std::pair("PID-8= smith", R"(PID-8 is empty and "smith")"),
+         {"status:E x status:Q", R"(status is "error", "queued" and "x")"},
+         {R"(not "found" (a) id is 5)",
+          R"x("not" and "found" and "(a)" and "id" and "is" and "5")x"},
+         {R"(OBX-5 is "7" where OBX-3 is "K" and OBX-11 is empty mmol)",
+          R"(OBX-5 is "7" where (OBX-3 is "K" and OBX-11 is empty) and "mmol")"},
+         {"OBX-5 where OBX-3.1 is K>6 -Doe, mrn=1, 2",
+          R"(OBX-5 > 6 where OBX-3.1 is exactly "K" and not "Doe" and mrn is "1", "2")"},
+         {R"(sent[Archive]:PID-3=1 error:a"b c" after:"2026-03-10 14:30")",
+          R"(sent[Archive]:PID-3 is "1" and error contains "ab c" and after:"2026-03-10 14:30")"}}) {
+        const QString line = migratedSearch(QLatin1String(saved), SavedGrammar::WithoutConnectives);
+        QCOMPARE(parseMessageFilter(line, channel(), now).problem(), QString());
+        QCOMPARE(searchLabel(splitSearch(line, channel())), QLatin1String(meaning));
     }
-    QTEST(choices.start, "start");
-    QVERIFY(!offered.isEmpty());
-    QCOMPARE(offered.front(), first);
-    QVERIFY2(absent.isEmpty() || !offered.contains(absent), qPrintable(offered.join(u' ')));
 }
 
 void tst_MessageFilter::savedSearchesAreKept()
@@ -638,11 +672,11 @@ void tst_MessageFilter::savedSearchesAreKept()
     saveSearch(key, u"old"_s, {u"New"_s, u"PID-8=F"_s});
     QCOMPARE(savedSearches(key, u"old"_s).at(0).line, u"PID-8=F"_s);
     QCOMPARE(savedSearches(key, u"old"_s).at(1).line,
-             u"-all:PID-8=F MSH-7>20260101 sent:\"/a/b\"=1 ann"_s);
+             u"-all:PID-8=F MSH-7>20260101 sent:\"/a/b=1\" \"ann\""_s);
 
     // Earlier versions did not encrypt them.
     QSettings().setValue(u"messages/two/searches"_s, QStringList{u"Ann"_s, u"raw:Sampleson"_s});
-    QCOMPARE(savedSearches(key, two).at(0).line, u"raw:Sampleson"_s);
+    QCOMPARE(savedSearches(key, two).at(0).line, u"raw:\"Sampleson\""_s);
     QCOMPARE(savedSearches(key, two).size(), 2u);
     for (const QString &name : QSettings().allKeys()) {
         const QString stored = QSettings().value(name).toStringList().join(u' ');

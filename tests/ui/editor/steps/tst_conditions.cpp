@@ -158,7 +158,7 @@ private Q_SLOTS:
         m_editor->typeValues(u"NM, ${none}"_s);
         QCOMPARE(
             m_editor->labels().front(),
-            uR"(every OBX-2 is "NM", ${none} where OBX-3.1 is not "PDF" and OBX-5 is not empty)"_s);
+            uR"x(every OBX-2 is "NM", ${none} where (OBX-3.1 is not "PDF" and OBX-5 is not empty))x"_s);
         QCOMPARE(verdicts({sample, header + "OBX|1|ST|X||a\r" + sodium}), "+-");
     }
 

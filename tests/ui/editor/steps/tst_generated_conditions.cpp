@@ -85,7 +85,7 @@ void runSearches(std::vector<Search> &searches, SqlMessageStore &store, const QS
     MessageId id = 1;
     for (Search &search : searches) {
         const MessageFilter parsed = parseMessageFilter(search.label, search.channel);
-        QVERIFY2(parsed.isValid() && checkQuotedConditions(search.label).ok(),
+        QVERIFY2(parsed.isValid() && checkSearchToActOn(search.label, search.channel).ok(),
                  qPrintable(search.label + u": "_s + parsed.problem()));
         MessageQuery query = parsed.query(channelA);
         query.since = id;
