@@ -17,6 +17,12 @@
 
 namespace millrace {
 
+// These are in engine/model/queries/search_aids.h.
+struct CompletionRequest;
+struct FacetRequest;
+struct SearchCompletions;
+struct SearchFacets;
+
 /// The result of sending a message to a channel.
 struct SendOutcome
 {
@@ -75,6 +81,12 @@ public:
     /// A job that counts the values in the fields of the matches.
     virtual QFuture<Result<FieldStatistics>> fieldStatistics(
         const FieldStatisticsRequest &request) = 0;
+    /// Returns the conditions that could complete what the user has typed into a search, from the
+    /// stored messages. It does not hold up other reads, and can be canceled.
+    virtual QFuture<Result<SearchCompletions>> completeSearch(const CompletionRequest &request) = 0;
+    /// Counts the matches of a search by outcome, by destination and by the values of some fields.
+    /// It does not hold up other reads, and can be canceled.
+    virtual QFuture<Result<SearchFacets>> searchFacets(const FacetRequest &request) = 0;
     /// A job that lists the people in the selected messages who match a `patient:` term of the
     /// selection's query. Those terms apply even if the selection has `ids`.
     virtual QFuture<Result<PeopleFound>> people(const std::vector<MessageSelection> &messages) = 0;
@@ -158,6 +170,8 @@ Q_SIGNALS:
     X(messageIds, 3, Nothing)                                                                      \
     X(errorGroups, 1, Nothing)                                                                     \
     X(fieldStatistics, 1, Nothing)                                                                 \
+    X(completeSearch, 1, Nothing)                                                                  \
+    X(searchFacets, 1, Nothing)                                                                    \
     X(people, 1, Nothing)                                                                          \
     X(planReprocess, 1, Nothing)                                                                   \
     X(takeOutOfQueue, 1, Status)                                                                   \

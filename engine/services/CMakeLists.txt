@@ -6,6 +6,7 @@ millrace_add_module(millrace_services COLD
         millrace_workspace
         millrace_runtime
         millrace_message_jobs
+        millrace_search_aids
         millrace_workspace_files
         millrace_oie_server
         millrace_test_peer

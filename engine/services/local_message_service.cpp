@@ -12,6 +12,8 @@
 #include "engine/runtime/jobs/prune_scheduler.h"
 #include "engine/runtime/jobs/reprocess_jobs.h"
 #include "engine/runtime/message_router.h"
+#include "engine/runtime/search_aids/completions.h"
+#include "engine/runtime/search_aids/facets.h"
 #include "engine/services/field_values.h"
 #include "engine/services/reader_thread.h"
 #include "engine/services/request_runner.h"
@@ -74,6 +76,13 @@ Result<std::vector<MessageId>> findIdsUntilStopped(MessageReader &reader, std::s
             return ids;
     }
     return Error{ErrorCode::Stopped, JobControl::reason()};
+}
+
+search_aids::Context aidContext(MessageReader &reader, const ChannelRepository &repository,
+                                std::stop_token stop)
+{
+    return {reader, [&repository](const ChannelId &id) { return repository.find(id); },
+            std::move(stop)};
 }
 
 // Returns a guard that emits messagesChanged(). A deletion needs it, because it leaves the counts
@@ -218,6 +227,35 @@ QFuture<Result<FieldStatistics>> LocalMessageService::fieldStatistics(
                         [this, request](const JobControl &control) {
                             return countFields(*m_store.openReader(), request, control);
                         });
+}
+
+QFuture<Result<SearchCompletions>> LocalMessageService::completeSearch(
+    const CompletionRequest &request)
+{
+    auditSearchAid(u"View search completions"_s, request.queries);
+    return m_runner.runCancelable(std::nullopt, [this, request](std::stop_token stop) {
+        const std::unique_ptr<MessageReader> reader = m_store.openReader();
+        return search_aids::complete(aidContext(*reader, m_repository, std::move(stop)), request);
+    });
+}
+
+QFuture<Result<SearchFacets>> LocalMessageService::searchFacets(const FacetRequest &request)
+{
+    // Only the values of fields are content.
+    for (const FacetRequest::Field &field : request.fields)
+        auditSearchAid(u"View facets"_s, field.queries);
+    return m_runner.runCancelable(std::nullopt, [this, request](std::stop_token stop) {
+        const std::unique_ptr<MessageReader> reader = m_store.openReader();
+        return search_aids::countFacets(aidContext(*reader, m_repository, std::move(stop)),
+                                        request);
+    });
+}
+
+void LocalMessageService::auditSearchAid(const QString &event,
+                                         const std::vector<MessageQuery> &queries)
+{
+    if (const auto attributes = m_aidAudit.eventFor(event, Actor::current(), queries))
+        m_runner.record({event, *attributes}, Result<void>());
 }
 
 QFuture<Result<PeopleFound>> LocalMessageService::people(

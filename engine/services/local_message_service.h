@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/api/message_service.h"
+#include "engine/runtime/search_aids/aid_audit.h"
 
 namespace millrace {
 
@@ -46,6 +47,8 @@ public:
         const std::vector<MessageQuery> &queries) override;
     QFuture<Result<FieldStatistics>> fieldStatistics(
         const FieldStatisticsRequest &request) override;
+    QFuture<Result<SearchCompletions>> completeSearch(const CompletionRequest &request) override;
+    QFuture<Result<SearchFacets>> searchFacets(const FacetRequest &request) override;
     QFuture<Result<PeopleFound>> people(const std::vector<MessageSelection> &messages) override;
     QFuture<Result<std::vector<ReprocessPlan>>> planReprocess(
         const std::vector<ReprocessRequest> &requests) override;
@@ -76,6 +79,8 @@ public:
     void haltPruner() override;
 
 private:
+    void auditSearchAid(const QString &event, const std::vector<MessageQuery> &queries);
+
     RequestRunner &m_runner;
     ReaderThread &m_reader;
     MessageAudit &m_audit;
@@ -86,6 +91,7 @@ private:
     MessageFiles &m_files;
     PruneScheduler &m_pruner;
     MessageStore &m_store;
+    search_aids::AidAudit m_aidAudit;
 };
 
 } // namespace millrace

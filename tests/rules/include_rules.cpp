@@ -124,6 +124,8 @@ const std::vector<Module> modules = {
     engineModule("runtime/jobs",
                  "base model model/matching model/event_bus db channel_xml datatype store "
                  "channel authoring testing api workspace runtime"),
+    engineModule("runtime/search_aids",
+                 "base model model/matching datatype store authoring runtime/jobs"),
     engineModule("workspace_files",
                  "base model model/settings model/event_bus channel_xml script store publisher "
                  "as4 authoring testing api workspace runtime runtime/jobs"),
@@ -134,7 +136,7 @@ const std::vector<Module> modules = {
                  "authoring model/matching base text model model/settings model/event_bus db "
                  "net channel_xml script script/database store broker publisher channel "
                  "channel/preview connectors testing api workspace runtime runtime/jobs "
-                 "workspace_files oie_server testing/peer"),
+                 "runtime/search_aids workspace_files oie_server testing/peer"),
     {"ui/common/theme/", publicEngine, uiQtModules + QStringList{"QtDBus"}},
     uiModule("common/widgets", "theme"),
     uiModule("common/hl7", "theme"),

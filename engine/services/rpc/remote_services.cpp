@@ -7,6 +7,7 @@
 #include "engine/api/publisher_service.h"
 #include "engine/api/server_service.h"
 #include "engine/base/shared_promise.h"
+#include "engine/model/queries/search_aids.h"
 #include "engine/services/rpc/connection.h"
 #include "engine/services/rpc/scalar_codecs.h"
 #include "engine/services/rpc/state_cache.h"

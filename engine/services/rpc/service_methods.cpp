@@ -8,6 +8,7 @@
 #include "engine/api/server_service.h"
 #include "engine/authoring/documents.h"
 #include "engine/base/when_ready.h"
+#include "engine/model/queries/search_aids.h"
 #include "engine/services/rpc/scalar_codecs.h"
 
 #include <QUuid>

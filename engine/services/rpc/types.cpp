@@ -10,6 +10,7 @@
 #include "engine/api/server_service.h"
 #include "engine/api/test_service.h"
 #include "engine/model/monitoring/thread_activity.h"
+#include "engine/model/queries/search_aids.h"
 #include "engine/services/rpc/protocol.h"
 #include "engine/services/rpc/scalar_codecs.h"
 
@@ -221,6 +222,7 @@ ENUM(ConnectionState, Idle, Connecting, Connected, Receiving, Sending, WaitingFo
      Disconnected, Failure);
 ENUM(ConnectorMode, Source, Destination);
 ENUM(ContentCondition::Kind, Text, Pattern, Patient, Condition);
+ENUM(SearchCompletion::Kind, Field, Value, Outcome, Reason, Destination, Patient);
 ENUM(ContentForm, Text, Binary);
 ENUM(ContentType, Raw, ProcessedRaw, Transformed, Encoded, Sent, Response, ResponseTransformed,
      ProcessedResponse, ConnectorMap, ChannelMap, ResponseMap, ProcessingError, PostprocessorError,
@@ -432,7 +434,16 @@ STRUCT(MessageQuery, channelId, before, since, ids, receivedFrom, receivedBefore
        withoutStatuses, connectors, attempts, originalId, importId, hasError, hasAttachment,
        isProcessed, contents, columns, limit, routedFrom, hasWarning, outcomes, causes,
        withoutCauses, maxMillis, revision, hasFailure, hasWaiting, hasRepair, wasRetried, delay,
-       fields, hasResolvedWarning, warningCauses, withoutWarningCauses, withoutIds, shownPatient);
+       fields, hasResolvedWarning, warningCauses, withoutWarningCauses, withoutIds, shownPatient,
+       alternatives, excluded);
+STRUCT(CompletionRequest, queries, typed, field);
+STRUCT(SearchCompletion, kind, text, condition, place, meaning, field, messages, isPartial);
+STRUCT(SearchCompletions, completions, isPartial);
+STRUCT(FacetRequest::Field, path, queries);
+STRUCT(FacetRequest, outcomeQueries, destinationQueries, fields);
+STRUCT(FacetCount, value, messages, isPartial);
+STRUCT(Facet, counts, messages, isPartial, hasOtherValues);
+STRUCT(SearchFacets, outcomes, destinations, fields);
 STRUCT(Content, data, dataType);
 STRUCT(ConnectorMessage, messageId, metaDataId, channelId, channelName, connectorName, status,
        chainId, orderId, sendAttempts, receivedDate, sendDate, responseDate, raw, processedRaw,

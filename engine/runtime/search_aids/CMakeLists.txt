@@ -1,0 +1,21 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+millrace_add_module(millrace_search_aids
+    DEPENDS
+        millrace_store
+    PRIVATE_DEPENDS
+        millrace_authoring
+        millrace_message_jobs
+    SOURCES
+        aid_audit.cpp
+        completions.cpp
+        content_values.cpp
+        facets.cpp
+        field_counts.cpp
+        field_offers.cpp
+        known_matches.cpp
+        match_scan.cpp
+        message_sample.cpp
+        subject_offers.cpp
+        typed_text.cpp
+        value_offers.cpp
+)
