@@ -28,6 +28,12 @@ bool connectorMatches(const MessageQuery &query, const ConnectorSummary &connect
         && attempts <= query.attempts.to.value_or(attempts);
 }
 
+bool selectsRows(const MessageQuery &query)
+{
+    return !query.statuses.empty() || !query.attempts.isEmpty() || query.hasError.value_or(false)
+        || !query.causes.isEmpty();
+}
+
 bool awaitsDelivery(const ConnectorSummary &connector)
 {
     using enum MessageStatus;
@@ -84,7 +90,6 @@ private:
         if (m_request.messages.ids || undelivered.messages.empty())
             return check(undelivered);
         MessageQuery query = m_request.messages.query;
-        query.before.reset();
         query.limit = m_undelivered.limit;
         query.ids.clear();
         for (const MessageSummary &message : undelivered.messages)
@@ -168,13 +173,7 @@ DeletionExtent deletionExtent(const DeleteRequest &request)
         return Messages;
     if (!query.connectors.empty() && !isAmong(sourceMetaDataId, query.connectors))
         return Destinations;
-    // Nobody could tell which connectors `a or b` is about.
-    if (query.connectors.empty() && !query.alternatives.empty())
-        return Messages;
-    const bool concernsConnectors = !query.statuses.empty() || !query.attempts.isEmpty()
-        || query.hasError.value_or(false) || !query.causes.isEmpty()
-        || deletionDependsOnContent(request);
-    return concernsConnectors ? Matches : Messages;
+    return selectsRows(query) || deletionDependsOnContent(request) ? Matches : Messages;
 }
 
 std::vector<MetaDataId> deletionCandidates(const DeleteRequest &request,
@@ -193,9 +192,13 @@ std::vector<MetaDataId> deletionCandidates(const DeleteRequest &request,
 bool deletionDependsOnContent(const DeleteRequest &request)
 {
     const MessageQuery &query = request.messages.query;
+    // By itself, `a or b` takes whole messages, because nobody could tell which connectors it is
+    // about. But it never makes a search delete more than the search would without it.
+    const bool narrowsByAlternatives = !query.alternatives.empty()
+        && (selectsRows(query) || !query.connectors.empty());
     return !request.connectors && !request.messages.ids && query.connectors.size() != 1
         && (!query.contents.empty() || !query.columns.empty() || query.asksForWarnings()
-            || !query.alternatives.empty());
+            || narrowsByAlternatives);
 }
 
 MessageQuery deletionQuery(const DeleteRequest &request, MetaDataId connector,

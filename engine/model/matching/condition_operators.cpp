@@ -88,8 +88,12 @@ const QRegularExpression &anyOperatorPattern()
 WrittenOperator operatorOfMatch(const QRegularExpressionMatch &match)
 {
     const OperatorSpellings &found = operatorSpellings()[size_t(match.lastCapturedIndex() - 1)];
-    return {found.test, found.form, match.captured().simplified().toLower(), match.capturedStart(),
-            match.capturedEnd()};
+    return {found.test,
+            found.form,
+            match.captured().simplified().toLower(),
+            match.capturedStart(),
+            match.capturedEnd(),
+            match.capturedView().front().isSpace()};
 }
 
 } // namespace

@@ -22,6 +22,7 @@ struct WrittenOperator
     QString spelling = {}; ///< In lower case, with single spaces.
     qsizetype start = 0; ///< Includes the spaces before it.
     qsizetype end = 0;
+    bool isSpaced = false; ///< Whether there are such spaces.
 
     /// Returns whether its last word is `in`, which much ordinary text has too.
     bool endsWithIn() const { return spelling.section(u' ', -1) == u"in"; }

@@ -117,6 +117,14 @@ private:
         constexpr std::array ordered{Id, Original, Import, Attempts, Revision, Delay, Received};
         const bool hasOrder = std::ranges::count(ordered, m_keyword.key) > 0;
         const ConditionTest test = m_searched.test();
+        // As alternatives, these would not describe the same connector as the status.
+        const bool takesOneValue = m_keyword.key == Attempts || m_keyword.key == Revision
+            || m_keyword.key == Has;
+        if (takesOneValue && m_values.size() > 1) {
+            return invalidKeywordValue(
+                KeywordQueryTr::tr("%1 takes one value. Join whole conditions with “or”")
+                    .arg(m_keyword.word()));
+        }
         if (test == ConditionTest::OneOf || (hasOrder && isOrdering(test) && m_values.size() == 1))
             return {};
         if (m_keyword.needsColon()) {
@@ -223,6 +231,12 @@ private:
 
     Result<void> addConnectors(MessageQuery &query) const
     {
+        if (!query.connectors.empty()) {
+            return invalidKeywordValue(
+                KeywordQueryTr::tr("A search has one condition on connector. List the names, as in "
+                                   "connector is a, b"));
+        }
+
         // The name of a connector can itself contain commas, and a list can stand in one quotation.
         const ChannelConfig &channel = m_searched.channel;
         QStringList names;

@@ -72,6 +72,26 @@ Error placedProblemOf(const MessageFilter &filter, const QString &line)
                  word->problem)};
 }
 
+// Of `sent[Lab]:PID-3 is 1 or id is 2`, the second part can hold in a channel that lacks Lab. So
+// this gives `channel` the other destinations of `combined`, with IDs that no message has.
+std::optional<MessageQuery> queryBesideMissingStages(const QString &line, ChannelConfig channel,
+                                                     const ChannelConfig &combined,
+                                                     const QDateTime &now)
+{
+    constexpr MetaDataId missing = std::numeric_limits<MetaDataId>::max();
+    for (ConnectorConfig destination : combined.destinations) {
+        destination.metaDataId = missing;
+        channel.destinations.push_back(destination);
+    }
+    const MessageFilter filter = parseMessageFilter(line, channel, now);
+    const MessageQuery &query = filter.conditions;
+    const bool needsMissing = std::ranges::contains(query.connectors, missing)
+        || std::ranges::contains(query.contents, missing, &ContentCondition::connector);
+    if (!filter.isValid() || needsMissing)
+        return std::nullopt;
+    return filter.query(channel.id);
+}
+
 Result<void> checkTermsToActOn(const QString &line, const std::vector<SearchTerm> &terms)
 {
     const auto unclear = [](const QString &message) { return Error{ErrorCode::Invalid, message}; };
@@ -181,6 +201,8 @@ Result<std::vector<MessageQuery>> channelQueries(const QString &line,
         const MessageFilter filter = parseMessageFilter(line, channel, now);
         if (filter.isValid())
             queries.push_back(filter.query(channel.id));
+        else if (const auto query = queryBesideMissingStages(line, channel, combined, now))
+            queries.push_back(*query);
         else
             refused = filter;
     }

@@ -32,7 +32,7 @@ QString joinedLabel(std::span<const SearchTerm> terms, SearchTerm::Kind joint)
         const SearchTerm &term = terms[at];
         const bool wouldContinueList = isAny && at > 0 && terms[at - 1].isCondition()
             && term.kind == SearchTerm::Kind::Text && !term.isNegated;
-        const bool wouldTakeNext = !isAny && at + 1 < terms.size() && !term.condition.where.empty()
+        const bool wouldTakeNext = at + 1 < terms.size() && !term.condition.where.empty()
             && terms[at + 1].kind == SearchTerm::Kind::Field;
         const QString label = searchLabel(term);
         labels += wouldContinueList ? QString(u"text:"_s + label)

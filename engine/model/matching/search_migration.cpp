@@ -47,6 +47,22 @@ QString quotedSavedText(QString typed)
     return text.isEmpty() ? QString() : quotedConstant(text);
 }
 
+// Quotes each value that the present grammar would read differently or refuse.
+QString migratedValues(const QString &values, const QString &op)
+{
+    static const QRegularExpression listed(uR"((?:"(?:[^"]|"")*+(?:"|\z)|[^,\s])+)"_s);
+    static const QRegularExpression needsQuotes(uR"("|\A[=~<>!])"_s);
+    if (op.endsWith(u'~') || values.startsWith(u'“') || values.startsWith(u'„'))
+        return values.contains(needsQuotes) ? quotedSavedText(values) : values;
+
+    QStringList all;
+    for (const QRegularExpressionMatch &match : listed.globalMatch(values)) {
+        const QString value = match.captured();
+        all += value.contains(needsQuotes) ? quotedSavedText(value) : value;
+    }
+    return all.join(u',');
+}
+
 QString migratedCondition(const QRegularExpressionMatch &term)
 {
     const QString where = term.captured(u"where");
@@ -69,11 +85,10 @@ QString migratedComparison(const QRegularExpressionMatch &term, SavedGrammar gra
         && FieldSelector::parse(key);
     const FilterKeyword *keyword = filterKeyword(key);
     const bool isText = keyword && keyword->key == FilterKey::Content;
+    const QString values = isText ? quotedSavedText(value) : migratedValues(value, op);
     return (searchedAllStages ? u"all:%1%2"_s.arg(key, op == u":" ? u"="_s : op)
                               : QString(key + op))
-        + (value.isEmpty() ? quotedConstant({})
-               : isText    ? quotedSavedText(value)
-                           : value);
+        + (values.isEmpty() ? quotedConstant({}) : values);
 }
 
 } // namespace
@@ -81,16 +96,17 @@ QString migratedComparison(const QRegularExpressionMatch &term, SavedGrammar gra
 QString migratedSearch(const QString &line, SavedGrammar grammar)
 {
     QStringList terms;
-    QHash<QString, qsizetype> lists; // Two terms on the status or cause were one list.
+    QHash<QString, qsizetype> lists; // Two terms on the status, cause or connector were one list.
     for (const QRegularExpressionMatch &term : savedTermPattern().globalMatch(line)) {
         const QString minus = term.captured(u"minus");
         const QString value = term.captured(u"value");
         const QString key = term.captured(u"key").toLower() + term.captured(u"op");
         const bool isOfWarning = !value.contains(QRegularExpression(uR"(\A[\da-f]{8}\b)"_s));
         const QString list = key + (key == u"cause:" && isOfWarning ? u"w"_s : QString());
-        const bool isList = minus.isEmpty() && (key == u"status:" || key == u"cause:");
+        const bool isList = minus.isEmpty()
+            && (key == u"status:" || key == u"cause:" || key == u"connector:");
         if (isList && lists.contains(list)) {
-            terms[lists[list]] += u',' + value;
+            terms[lists[list]] += u',' + migratedValues(value, u":"_s);
         } else if (term.hasCaptured(u"words")) {
             terms += migratedCondition(term);
         } else if (term.hasCaptured(u"key")) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/model/matching/search_query.h"
 
+#include "engine/base/literals.h"
 #include "engine/model/matching/condition_query.h"
 
 #include <QCoreApplication>
@@ -51,12 +52,30 @@ private:
         return wanted == Wanted::Present ? Wanted::Absent : Wanted::Present;
     }
 
+    // Joined by `and`, these describe the same connector, and so can only be negated together.
+    static bool describesRow(const SearchTerm &term)
+    {
+        using enum FilterKey;
+        const bool hasError = term.hasKey(Has)
+            && term.condition.comparison.texts() == QStringList(u"error"_s);
+        return !term.excludes()
+            && (hasError || term.hasKey(Status) || term.hasKey(Attempts) || term.hasKey(Revision));
+    }
+
     void addGroup(MessageQuery &query, const SearchTerm &group, Wanted wanted)
     {
         const bool needsAll = (group.kind == SearchTerm::Kind::All) == (wanted == Wanted::Present);
         std::vector<MessageQuery> alternatives;
-        for (const SearchTerm &member : group.members)
-            add(needsAll ? query : alternatives.emplace_back(), member, wanted, Level::InGroup);
+        const bool negatesOneRow = !needsAll && wanted == Wanted::Absent
+            && std::ranges::count_if(group.members, describesRow) > 1;
+        if (negatesOneRow)
+            alternatives.emplace_back().excluded.emplace_back();
+        for (const SearchTerm &member : group.members) {
+            if (negatesOneRow && describesRow(member))
+                add(alternatives.front().excluded.front(), member, Wanted::Present, Level::InGroup);
+            else
+                add(needsAll ? query : alternatives.emplace_back(), member, wanted, Level::InGroup);
+        }
         if (!needsAll)
             query.alternatives.push_back(std::move(alternatives));
     }

@@ -38,12 +38,12 @@ bool takesOperator(const FilterKeyword &keyword, const WrittenOperator &op, cons
 {
     if (op.form == WrittenOperator::Form::Symbol)
         return true;
-    if (op.form == WrittenOperator::Form::WithoutValue || keyword.needsColon())
+    if (op.spelling == u"does not exist" || keyword.needsColon())
         return false;
     if (keyword.key != FilterKey::Content)
         return true;
     const bool beginsList = QStringView(text).sliced(op.end).trimmed().startsWith(u'(');
-    return !isOrdering(op.test) && (!op.endsWithIn() || beginsList);
+    return !op.endsWithIn() || beginsList;
 }
 
 ConditionHead keywordHead(const FilterKeyword &keyword, WrittenOperator op, const QString &text)
@@ -100,7 +100,7 @@ bool beginsWithSegmentTest(const QString &text)
 // A path and a colon also occur in "sent://host:80" and in "/tmp/a.hl7: No such file".
 bool isColonOfText(const WrittenOperator &op, const QString &text, const StagedField &field)
 {
-    if (!isColon(op) || !field.path.startsWith(u'/') || text[op.start] != u':')
+    if (!isColon(op) || !field.path.startsWith(u'/') || op.isSpaced)
         return false;
     const QStringView rest = QStringView(text).sliced(op.end).trimmed();
     return !rest.startsWith(u'"') && !field.path.startsWith(u"//") && !field.path.contains(u'@');
@@ -142,7 +142,7 @@ std::optional<ConditionHead> fieldHead(const QString &text, const ChannelConfig 
     if (!op || isColonOfText(*op, text, field))
         return std::nullopt;
     const bool isTextInStage = isElement && start > 0 && op->form == WrittenOperator::Form::Symbol
-        && !text[op->start].isSpace();
+        && !op->isSpaced;
     if (isTextInStage)
         return std::nullopt;
 
@@ -230,6 +230,11 @@ QString unknownSubjectProblem(const QString &text, const ChannelConfig &channel)
     static const QRegularExpression mistakenPath(
         uR"(\A([A-Z]\w\w?(\[\d+\])?-\d|msg\[|tmp\[|/\w|\$\.)[-\w.\[\]()'/@]*\s*(!?[=~]|[<>]))"_s,
         QRegularExpression::CaseInsensitiveOption);
+    // In XML, the colon also follows a prefix. The name of a file has a dot.
+    static const QRegularExpression colonAfterElement(uR"(\A(?:/[-\w\[\]@*]+)+:[^\s/]+(?!\S))"_s);
+    if (text.contains(colonAfterElement))
+        return SearchSubjectTr::tr(
+            "Compare an XML path with = or “is”, or put this text in quotes");
     if (text.contains(mistakenPath)) {
         return SearchSubjectTr::tr("Write a path as in PID-5.1, /Patient/id/@value or $.name[0]; "
                                    "use quotes to search for this text");

@@ -104,7 +104,7 @@ public:
 
             SearchTerm term = readTerm(joint);
             term.followsAnd = joint == Joint::And;
-            if (!terms.empty() && joint != Joint::Or)
+            if (!terms.empty())
                 checkNeighbors(terms.back(), term, joint);
             terms.push_back(std::move(term));
         }
@@ -232,7 +232,8 @@ private:
     // Returns whether a condition, a quotation or a group begins here, which a word does not.
     bool beginsOperandAt(int at) const
     {
-        while (isMinusAt(at) || isWordAt(at, u"not"))
+        for (int count = 0; count < maxSearchDepth && (isMinusAt(at) || isWordAt(at, u"not"));
+             ++count)
             at = isMinusAt(at) ? at + 1 : afterSpaces(at + 3);
         return !endsAt(at) && (isQuoteAt(at) || isGroupAt(at) || headAt(at));
     }
@@ -275,13 +276,13 @@ private:
         };
         const bool isClosed = charAt(before.start + before.length - 1) == u')';
 
-        if (joint == Joint::And && !isClosed && charAt(term.start) != u'('
+        if (joint != Joint::Space && !isClosed && charAt(term.start) != u'('
             && !before.condition.where.empty() && isInSameItem(before, term)) {
             refuse(SearchTextTr::tr(
                 "Put parentheses around several conditions after “where”, as in where (OBX-3 is K "
                 "and OBX-11 is F), or around a condition that stands by itself"));
         }
-        if (joint == Joint::And)
+        if (joint != Joint::Space)
             return;
 
         if (isPlainWord(before) && before.text == u"where" && term.kind == Field) {
@@ -488,7 +489,7 @@ private:
             || hasKey(FilterKey::Channel) || (hasKey(FilterKey::Content) && !isInWords);
         return {.runsOn = isInWords && !isPattern,
                 .isChecked = isInWords && !isPattern && !isOrdering(test) && !head.keyword,
-                .takesApostrophes = isInWords || !head.keyword,
+                .takesApostrophes = isInWords || (!head.keyword && head.op.isSpaced),
                 .commas = keepsCommas ? Commas::Belong : Commas::Separate};
     }
 
@@ -625,6 +626,14 @@ private:
         values.push_back({isEmptiness ? QString() : text});
         if (rules.runsOn && text.count(u')') > text.count(u'('))
             setProblem(term, unopenedGroupAt(start + int(text.lastIndexOf(u')'))));
+        // This is the rest of an operator of another language, such as !== or =>.
+        static const QRegularExpression operatorRest(uR"(\A(?:[=~]|[<>!][=<>!~]*\z))"_s);
+        if (!term.hasKey(FilterKey::Content) && text.contains(operatorRest)) {
+            setProblem(term,
+                       {SearchTextTr::tr("The operators are =, ==, !=, <, <=, >, >=, ~ and !~. Put "
+                                         "a value that begins like one in quotes"),
+                        start, m_at - start});
+        }
         if (!rules.isChecked)
             return true;
         if (const auto read = parseComparedValues(text, searchConditionSyntax()); !read)

@@ -13,7 +13,8 @@ import sys
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "support"))
 import grammar_model as model
-from harness import TESTS, check, expect, main
+from harness import DESTINATION, QUEUED, TESTS, check, expect, main
+from scripted_peers import Http, Peer, http_sender, reply
 from search_checks import search
 
 STEP = """if (connectorMessage.getMessageId() % 5 == 0) throw 'every fifth';
@@ -140,6 +141,32 @@ def a_command_that_acts_refuses_what_could_select_other_messages(box):
     box.run("delete-messages", "--channel", "c", "--query", "connector:1 (id:7 or id:8)")
     expect(ids(box, "id:7..9"), [7, 8, 9])
     expect(ids(box, "id:7..9 status:S"), [9])
+
+
+@check
+def a_deletion_with_or_says_what_it_takes(box):
+    queued = http_sender(Peer(box, Http, reply(503)), **QUEUED)
+    box.serve(box.channel("c", destination=queued), box.channel("other"))
+    box.send_all("c", "abcd")
+    box.send("other", b"a")
+
+    def undelivered(query):
+        [plan] = box.json("delete-messages", "--channel", "c", "--dry-run", "--query", query)
+        return sum(each["count"] for each in plan["undelivered"])
+
+    expect([undelivered(query) for query in ("id:1..2", "status:T or id:999")], [2, 4])
+    box.run("delete-messages", "--channel", "c", "--query", "status:Q (id:1 or id:999)")
+    expect(ids(box, "channel:c id:1"), [1])
+    expect(ids(box, "status:Q"), [2, 3, 4])
+
+
+@check
+def a_stage_that_a_channel_lacks_spoils_only_its_alternative(box):
+    box.serve(box.channel("a", settings={DESTINATION + "name": "Lab"}), box.channel("b"))
+    for name in "ab":
+        box.send(name, b"text")
+    expect(ids(box, "sent[Lab]:PID-3 is 7 or id is 1"), [1, 1])
+    expect(ids(box, "connector:Lab (id:1 or id:2)"), [1])
 
 
 if __name__ == "__main__":

@@ -174,6 +174,8 @@ void tst_MessageFilter::asks_data()
     row("status = E or status is queued", "(status E | status Q)");
     row("not (status:E or id < 5)", "without E; except (id 0..5)");
     row("not (mrn is 1 and smith)", "(not MRN = 1 | not text 'smith')");
+    row("not (status:S has:error mrn:1)", "(except (status S; error) | not MRN = 1)");
+    row("mrn='a' mrn = 'b'", "MRN = 'a'; MRN = b");
     row("id < 10", "id 0..10");
     row("received > 2026-11-28", "from 11-29 00:00:00.000");
     row("destination is D2 Lab", "at 2");
@@ -346,6 +348,13 @@ void tst_MessageFilter::reportsErrors_data()
     row("OBX-5 > 6 where status:E", "After “where”");
     row("OBX-5 where OBX-3 is K", "whole condition before");
     row("foo = 1", "is no keyword");
+    row("OBX-5 > 6 where OBX-3 is K or OBX-3 is NA", "Put parentheses around");
+    for (const char *foreign : {"PID-8 !== \"F\"", "PID-8 ===F", "PID-8 =~ F", "OBX-5 => 6"})
+        row(foreign, "The operators are");
+    row("connector:Archive and connector:3", "List the names");
+    row("status:E attempts:1,2", "takes one value");
+    row("/Patient/id:5", "with = or");
+    row("sent after 10:30", "Write sent contains");
     row("foo=1", "columns are mrn, weight, urgent, admitted, accession_no, raw");
 }
 
@@ -632,6 +641,8 @@ void tst_MessageFilter::savedSearchesKeepTheirMeaning()
     for (
         const auto &[saved, meaning] :
         {std::pair("PID-8= smith", R"(PID-8 is empty and "smith")"),
+         {R"(mrn!=Sm"ith",=1 connector:1 connector:3,)",
+          R"(mrn is not "Smith", "=1" and connector is "1", "3")"},
          {"status:E x status:Q", R"(status is "error", "queued" and "x")"},
          {R"(not "found" (a) id is 5)",
           R"x("not" and "found" and "(a)" and "id" and "is" and "5")x"},
