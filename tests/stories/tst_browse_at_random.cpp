@@ -97,7 +97,8 @@ class tst_BrowseAtRandom : public QObject
                                       u"status:E"_s};
             const QString filter = filters[random.bounded(int(filters.size()))];
             auto *line = parts.page->findChild<QLineEdit *>(u"filterLine"_s);
-            line->setText(filter);
+            QTest::keyClick(line, Qt::Key_A, Qt::ControlModifier);
+            QTest::keyClicks(line, filter);
             QTest::keyClick(line, Qt::Key_Return);
             return u"search "_s + filter;
         }

@@ -197,7 +197,7 @@ private Q_SLOTS:
     void aFrequentValueFiltersTheList()
     {
         browser()->setFilterText(u"channel:\"Feed 57\" id:2..151"_s);
-        QVERIFY(m_person->clickTab("messageViews", u"Fields"_s));
+        QVERIFY(m_person->click("allFields"));
         auto *fields = m_person->see<QTreeWidget>("fieldTable");
         QVERIFY(fields && m_person->clickItem(fields, SimulatedUser::row(fields, u"PID-8"_s)));
         auto *values = m_person->see<QTreeWidget>("valueTable");
@@ -228,7 +228,7 @@ private Q_SLOTS:
             QVERIFY(await(engine.messages().send(u"Feed"_s, message)));
         }
         m_person->window()->navigateTo({PageId::Messages, u"Feed"_s});
-        QVERIFY(m_person->clickTab("messageViews", u"Fields"_s));
+        QVERIFY(m_person->click("allFields"));
         QVERIFY(m_person->choose("fieldComparison", u"Compare failed with delivered"_s));
         auto *changes = m_person->see<QTreeWidget>("changeTable");
         const auto rows = [changes] {
@@ -251,13 +251,12 @@ private Q_SLOTS:
         QVERIFY(m_person->write("fieldSearch", u"location"_s));
         QCOMPARE(rows(), u"PV1-3"_s);
         QVERIFY(m_person->clickItem(changes, changes->model()->index(0, 0)) && waitForIdle());
-        QCOMPARE(browser()->filterText(), u"outcome:failed PV1-3="_s);
+        QCOMPARE(browser()->filterText(), u"outcome:failed PV1-3 is empty"_s);
         QCOMPARE(list()->rowCount(), 12);
 
-        // The Dashboard's links search for this. The button names it, and the comparison works.
+        // The Dashboard's links search for this. The comparison works with it.
         browser()->setFilterText(u"has:failure"_s);
-        QCOMPARE(m_person->see<QPushButton>("outcomePicker")->text(), u"Failed"_s);
-        QVERIFY(m_person->clickTab("messageViews", u"Fields"_s) && waitForIdle());
+        QVERIFY(m_person->click("allFields") && waitForIdle());
         QCOMPARE(rows(), u"PV1-3"_s);
     }
 

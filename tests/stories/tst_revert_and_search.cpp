@@ -7,6 +7,7 @@
 #include "tests/ui/workspace_fixture.h"
 #include "ui/common/code_editor/script_editor.h"
 #include "ui/common/core/command_registry.h"
+#include "ui/common/message_filter/filter_line.h"
 #include "ui/common/theme/fonts.h"
 #include "ui/editor/replace/search_page.h"
 #include "ui/editor/replace/search_results.h"
@@ -145,7 +146,7 @@ private Q_SLOTS:
         auto *table = m_user->see<QTreeWidget>("revisionTable");
         QVERIFY(table && m_user->clickItem(table, SimulatedUser::row(table, u"1"_s)));
         QVERIFY(m_user->click("tool.history.messages") && waitForIdle());
-        QCOMPARE(m_user->see<QLineEdit>("filterLine")->text(), u"revision:1"_s);
+        QCOMPARE(m_user->see<FilterLine>("filterLine")->search(), u"revision:1"_s);
     }
 
     void restoresADeletedChannel()

@@ -65,7 +65,7 @@ protected:
     void type(const QString &text)
     {
         line()->setFocus();
-        line()->selectAll();
+        QTest::keyClick(line(), Qt::Key_A, Qt::ControlModifier);
         QTest::keyClicks(line(), text);
         QTest::keyClick(line(), Qt::Key_Return);
     }

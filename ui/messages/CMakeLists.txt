@@ -13,8 +13,11 @@ millrace_add_module(millrace_ui_messages AUTOMOC COLD
         millrace_ui_message_filter
         millrace_ui_viewer
     SOURCES
+        chip_removals.cpp
         compare_page.cpp
         error_groups_view.cpp
+        facet_panel.cpp
+        facet_view.cpp
         field_columns.cpp
         fields_view.cpp
         job_panel.cpp
@@ -31,7 +34,6 @@ millrace_add_module(millrace_ui_messages AUTOMOC COLD
         messages_page.cpp
         pending_selection.cpp
         people_row.cpp
-        reading_row.cpp
         reprocess/copy_editor.cpp
         reprocess/copy_questions.cpp
         reprocess/earlier_jobs.cpp

@@ -8,6 +8,7 @@
 #include "engine/model/matching/message_filter.h"
 #include "ui/common/core/isolation.h"
 #include "ui/common/hl7/hl7_codes.h"
+#include "ui/common/message_filter/search_chips.h"
 #include "ui/common/theme/fonts.h"
 #include "ui/common/viewer/patient_mask.h"
 #include "ui/common/widgets/cell_delegates.h"
@@ -101,10 +102,9 @@ Hl7Element definitionOf(const QString &path)
     return element;
 }
 
-// The names in XML and JSON can be data, such as a patient's ID.
 QString pathText(const QString &path)
 {
-    return isMaskOn() && (path.startsWith(u'/') || path.startsWith(u'$')) ? masked(path) : path;
+    return isMaskOn() ? maskedPath(path, maskedField) : path;
 }
 
 QString valueText(const QString &path, const QString &value, bool isMessageType)
@@ -396,6 +396,12 @@ void FieldsView::applySearch()
             item->setHidden(!matches);
         }
     }
+
+    // The values must be those of a field that can be seen.
+    QTreeWidgetItem *current = m_fields->currentItem();
+    if (!current || current->isHidden())
+        m_fields->setCurrentItem(
+            *QTreeWidgetItemIterator(m_fields, QTreeWidgetItemIterator::NotHidden));
 }
 
 void FieldsView::setStatistics(FieldStatistics statistics)
@@ -476,13 +482,14 @@ void FieldsView::showFields()
     m_fields->addTopLevelItems(items);
     fitStatisticsColumns(m_fields);
     applySearch();
-    m_fields->setCurrentItem(m_fields->topLevelItem(0));
 }
 
 void FieldsView::showValues()
 {
     m_values->clear();
     const FieldStatistic *field = currentField();
+    m_values->headerItem()->setText(
+        1, field ? tr("Values of %1").arg(pathText(field->path)) : tr("Frequent value"));
     if (!field)
         return;
     const int table = definitionOf(field->path).table;

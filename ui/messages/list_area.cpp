@@ -5,6 +5,7 @@
 #include "ui/common/theme/fonts.h"
 #include "ui/common/widgets/link_button.h"
 #include "ui/messages/error_groups_view.h"
+#include "ui/messages/facet_panel.h"
 #include "ui/messages/message_list_model.h"
 #include "ui/messages/message_table_view.h"
 #include "ui/messages/status_legend.h"
@@ -26,9 +27,11 @@ ListArea::ListArea(MessageListModel &model, QWidget *parent)
     m_stack->addWidget(m_notice);
     m_stack->addWidget(m_errorGroups);
     m_stack->setMinimumHeight(m_table->heightForRows(1)); // Its hidden pages ask for more.
-    auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
+    auto *columns = new QHBoxLayout(this);
+    columns->setContentsMargins(0, 0, 0, 0);
+    columns->setSpacing(0);
+    auto *layout = new QVBoxLayout;
+    columns->addLayout(layout, 1);
     layout->addWidget(m_stack, 1);
     layout->addWidget(m_legend);
     m_legend->hide();
@@ -60,22 +63,16 @@ QWidget *ListArea::buildNotice()
     m_widerSearch = new LinkButton(tr("Search all channels"));
     m_widerSearch->setObjectName(u"widerSearch"_s);
     connect(m_widerSearch, &QAbstractButton::clicked, this, &ListArea::widerSearchRequested);
-    m_allStages = new LinkButton(tr("Search these fields in all stages, not only Raw"));
-    m_allStages->setObjectName(u"allStages"_s);
-    connect(m_allStages, &QAbstractButton::clicked, this, &ListArea::allStagesRequested);
-    m_patientSearch = new LinkButton(
-        tr("Search for a patient with these words, with or without accents"));
-    m_patientSearch->setObjectName(u"patientSearch"_s);
-    connect(m_patientSearch, &QAbstractButton::clicked, this, &ListArea::patientSearchRequested);
 
+    auto *links = new QHBoxLayout;
+    links->addWidget(m_clearFilter);
+    links->addWidget(m_widerSearch);
+    links->addStretch();
     auto *layout = new QVBoxLayout(page);
-    const int margin = scaled(16, this);
+    const int margin = scaled(12, this);
     layout->setContentsMargins(margin, margin, margin, margin);
     layout->addWidget(m_text);
-    layout->addWidget(m_allStages, 0, Qt::AlignLeft);
-    layout->addWidget(m_patientSearch, 0, Qt::AlignLeft);
-    layout->addWidget(m_clearFilter, 0, Qt::AlignLeft);
-    layout->addWidget(m_widerSearch, 0, Qt::AlignLeft);
+    layout->addLayout(links);
     layout->addStretch();
     return page;
 }
@@ -95,19 +92,22 @@ void ListArea::showNotice(const QString &text, Links links)
     m_text->setText(text);
     m_clearFilter->setVisible(links >= Links::ClearFilter);
     m_widerSearch->setVisible(links >= Links::WiderSearch);
-    m_allStages->hide();
-    m_patientSearch->hide();
+    m_removals->setVisible(links >= Links::ClearFilter);
     m_stack->setCurrentWidget(m_notice);
 }
 
-void ListArea::offerAllStages()
+void ListArea::addSearchAids(FacetPanel *facets, QWidget *removals)
 {
-    m_allStages->show();
+    m_facets = facets;
+    m_removals = removals;
+    static_cast<QBoxLayout *>(layout())->insertWidget(0, facets);
+    static_cast<QBoxLayout *>(m_notice->layout())->insertWidget(1, removals);
+    connect(facets, &FacetPanel::useChanged, this, &ListArea::heightChanged);
 }
 
-void ListArea::offerPatientSearch()
+void ListArea::resizeEvent(QResizeEvent *)
 {
-    m_patientSearch->show();
+    m_facets->setAvailableWidth(width());
 }
 
 bool ListArea::awaitsRows() const
@@ -119,8 +119,9 @@ bool ListArea::awaitsRows() const
 int ListArea::heightWithin(int limit, int leastRows) const
 {
     const int mostRows = std::max(leastRows, limit / m_table->heightForRows(0) - 1);
-    const bool isList = m_stack->currentWidget() == m_table;
-    int wanted = m_table->heightForRows(isList ? m_table->rowsUpTo(mostRows) : mostRows);
+    // The facets must not shrink below the pointer while the user is choosing among them.
+    const bool fitsRows = m_stack->currentWidget() == m_table && !m_facets->isInUse();
+    int wanted = m_table->heightForRows(fitsRows ? m_table->rowsUpTo(mostRows) : mostRows);
     if (m_stack->currentWidget() == m_notice)
         wanted = std::max(wanted, m_notice->sizeHint().height());
     return wanted + (m_legend->isHidden() ? 0 : m_legend->sizeHint().height());

@@ -10,13 +10,14 @@ class QStackedWidget;
 namespace millrace::ui {
 
 class ErrorGroupsView;
+class FacetPanel;
 class LinkButton;
 class MessageListModel;
 class MessageTableView;
 class StatusLegend;
 
 /// The upper part of the Message Browser: the table of messages, the errors by cause, or the reason
-/// why there are none, above the legend. UI thread only.
+/// why there are none, above the legend and beside the facets. UI thread only.
 class ListArea : public QWidget
 {
     Q_OBJECT
@@ -34,10 +35,8 @@ public:
     void showTable();
     void showErrorGroups();
     void showNotice(const QString &text, Links links);
-    /// Adds a link to the notice that emits allStagesRequested().
-    void offerAllStages();
-    /// Adds a link to the notice that emits patientSearchRequested().
-    void offerPatientSearch();
+    /// Puts `facets` at the left, and `removals` below a notice that has links. Takes ownership.
+    void addSearchAids(FacetPanel *facets, QWidget *removals);
     /// Fills `menu` with the entries that show and hide the columns and the legend.
     void fillColumnMenu(QMenu *menu);
 
@@ -52,8 +51,9 @@ Q_SIGNALS:
     void heightChanged();
     void clearFilterRequested();
     void widerSearchRequested();
-    void allStagesRequested();
-    void patientSearchRequested();
+
+protected:
+    void resizeEvent(QResizeEvent *event) override;
 
 private:
     QWidget *buildNotice();
@@ -66,8 +66,8 @@ private:
     QLabel *m_text = nullptr;
     LinkButton *m_clearFilter = nullptr;
     LinkButton *m_widerSearch = nullptr;
-    LinkButton *m_allStages = nullptr;
-    LinkButton *m_patientSearch = nullptr;
+    FacetPanel *m_facets = nullptr;
+    QWidget *m_removals = nullptr;
 };
 
 } // namespace millrace::ui

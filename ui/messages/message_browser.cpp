@@ -6,7 +6,6 @@
 #include "engine/base/when_ready.h"
 #include "engine/model/matching/field_search.h"
 #include "engine/model/matching/field_stage.h"
-#include "engine/model/matching/filter_words.h"
 #include "engine/model/matching/list_columns.h"
 #include "engine/model/matching/patient_search.h"
 #include "engine/model/message/run_record.h"
@@ -24,7 +23,9 @@
 #include "ui/common/widgets/message_bar.h"
 #include "ui/common/widgets/text.h"
 #include "ui/common/widgets/text_tab_bar.h"
+#include "ui/messages/chip_removals.h"
 #include "ui/messages/error_groups_view.h"
+#include "ui/messages/facet_panel.h"
 #include "ui/messages/field_columns.h"
 #include "ui/messages/fields_view.h"
 #include "ui/messages/list_area.h"
@@ -35,7 +36,6 @@
 #include "ui/messages/message_table_model.h"
 #include "ui/messages/message_table_view.h"
 #include "ui/messages/people_row.h"
-#include "ui/messages/reading_row.h"
 #include "ui/messages/reprocess/earlier_run_window.h"
 #include "ui/messages/reprocess/preview_comparison.h"
 #include "ui/messages/search_results_model.h"
@@ -73,18 +73,10 @@ constexpr int refreshPauseMillis = 250;
 
 // A search for what waits or has failed finds nothing once all is well, which is no fault of the
 // filter. Returns an empty string for any other search.
-QString textForNothingOpen(const QString &line)
+QString textForNothingOpen(const SearchChips &chips)
 {
-    QStringList conditions;
-    bool namesConnector = false;
-    for (const FilterTerm &term : splitFilter(line)) {
-        if (isConnectorTerm(term))
-            namesConnector = true;
-        else
-            conditions += line.mid(term.start, term.length).toLower();
-    }
-
-    const QString condition = conditions.join(u' ');
+    const bool namesConnector = std::ranges::any_of(chips.terms(), choosesConnector);
+    const QString condition = chips.replaced(choosesConnector, {}).toLower();
     if (condition == waitingTerm || condition == "status:q"_L1) {
         return namesConnector ? MessageBrowser::tr("No messages are waiting at this connector.")
             : condition == waitingTerm ? MessageBrowser::tr("No messages are waiting here.")
@@ -160,6 +152,7 @@ MessageBrowser::MessageBrowser(ChannelService &channelService, DeploymentService
     m_list = new ListArea(*m_model);
     m_table = m_list->table();
     m_errorGroups = m_list->errorGroups();
+    addSearchAids();
     m_status = new SearchStatus(messageService, *m_model, *m_searchBar, this);
     m_splitter->addWidget(m_list);
     m_viewer = new QStackedWidget;
@@ -328,9 +321,6 @@ void MessageBrowser::setSearchKey(const SecretKey &key)
 
 QWidget *MessageBrowser::withPeopleRow(QWidget *body)
 {
-    m_reading = new ReadingRow;
-    connect(m_reading, &ReadingRow::searchChosen, this,
-            [this](const QString &line) { setFilterText(line); });
     m_people = new PeopleRow(m_messageService);
     connect(m_people, &PeopleRow::personChosen, this,
             [this](const QString &term) { setFilterText(withOnlyPatient(m_ranLine, term)); });
@@ -349,7 +339,6 @@ QWidget *MessageBrowser::withPeopleRow(QWidget *body)
     auto *layout = new QVBoxLayout(column);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
-    layout->addWidget(m_reading);
     layout->addWidget(m_people);
     layout->addWidget(body, 1);
     return column;
@@ -456,13 +445,13 @@ void MessageBrowser::buildReports()
     m_views->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     m_views->setTabToolTip(m_views->addTab(tr("List")), tr("List the messages that match"));
     m_views->setTabToolTip(m_views->addTab(tr("Errors")), tr("Group their errors by cause"));
-    m_views->setTabToolTip(m_views->addTab(tr("Fields")), tr("Show statistics of their fields"));
+    m_views->setTabVisible(m_views->addTab(tr("All fields")), false); // It opens from the facets.
     m_searchBar->appendWidget(m_views);
     connect(m_views, &QTabBar::currentChanged, this, &MessageBrowser::showView);
     const std::tuple<const char *, QString, View> commands[] = {
         {"messages.showList", tr("List of messages"), View::List},
         {"messages.showErrors", tr("Errors by cause"), View::Errors},
-        {"messages.showFields", tr("Field statistics"), View::Fields}};
+        {"messages.showFields", tr("All fields"), View::Fields}};
     for (const auto &[id, text, shown] : commands) {
         QAction *action = createCommand(id, text, {}, {}, text, this);
         connect(action, &QAction::triggered, this, [this, wanted = shown] { setView(wanted); });
@@ -525,6 +514,8 @@ void MessageBrowser::showView()
     static constexpr const char *helpHeadings[] = {"Message Browser", "Errors by cause",
                                                    "Field statistics"};
     setProperty("helpKeyword", QString::fromLatin1(helpHeadings[int(view())]));
+    m_views->setTabVisible(int(View::Fields), view() == View::Fields);
+    m_views->updateGeometry();
 
     m_body->setCurrentWidget(view() == View::Fields ? static_cast<QWidget *>(m_fields)
                                                     : m_splitter->parentWidget());
@@ -634,12 +625,44 @@ void MessageBrowser::noteChanged(const ChannelId &id)
     if (std::ranges::count(m_searchedIds, id) == 0)
         return;
     m_changed.insert(id);
+    m_facets->noteChange();
     refresh();
 }
 
 QModelIndex MessageBrowser::rowOf(MessageId id) const
 {
     return m_model->indexOf(id, m_channelId);
+}
+
+Result<std::vector<MessageQuery>> MessageBrowser::queriesOf(const QString &line) const
+{
+    if (m_hasSeveralChannels)
+        return channelQueries(line, m_searched);
+    const MessageFilter filter = parseMessageFilter(line, chips().channel());
+    if (!filter.isValid())
+        return Error{ErrorCode::Invalid, filter.problem()};
+    return std::vector{filter.query(m_channelId)};
+}
+
+// Completions, facets and the counts of an empty search each ask for a variant of the search.
+void MessageBrowser::addSearchAids()
+{
+    const QueriesOfSearch validQueries = [this](const QString &line) {
+        const Result<std::vector<MessageQuery>> queries = queriesOf(line);
+        return queries ? *queries : std::vector<MessageQuery>();
+    };
+    m_filterLine->setSources(
+        [this, validQueries](const QString &search, CompletionRequest request) {
+            request.queries = validQueries(search);
+            return m_messageService.completeSearch(request);
+        },
+        [this](const QString &column) { return m_model->valuesOf(column); }, maskedField);
+
+    m_facets = new FacetPanel(m_messageService, *m_filterLine, validQueries, settingsKey("facets"));
+    m_removals = new ChipRemovals(m_messageService, *m_filterLine, validQueries);
+    m_list->addSearchAids(m_facets, m_removals);
+    connect(m_facets, &FacetPanel::allFieldsRequested, this, [this] { setView(View::Fields); });
+    connect(m_model, &MessageListModel::pageLoaded, m_facets, &FacetPanel::resultsArrived);
 }
 
 void MessageBrowser::connectSearchBar()
@@ -657,27 +680,24 @@ void MessageBrowser::connectSearchBar()
 
     const auto searchAgain = [this] {
         const bool isTyping = m_filterLine->hasFocus();
-        leaveSearch(m_filterLine->text());
+        leaveSearch(m_filterLine->search());
         if (isTyping)
             m_filterLine->setFocus(Qt::OtherFocusReason);
         runFilter();
     };
 
     connect(m_filterLine, &FilterLine::run, this, searchAgain);
-    m_filterLine->setColumnValues([this](const QString &column) {
-        return isMaskOn() ? QStringList() : m_model->valuesOf(column);
-    });
 
     auto *focusFilter = new QShortcut(QKeySequence(Qt::CTRL | Qt::Key_L), this);
     focusFilter->setContext(Qt::WidgetWithChildrenShortcut);
     connect(focusFilter, &QShortcut::activated, this, [this] {
         m_filterLine->setFocus(Qt::ShortcutFocusReason);
-        m_filterLine->selectAll();
+        m_filterLine->selectSearch();
     });
 
     auto *reload = new QShortcut(QKeySequence(Qt::Key_F5), this);
     reload->setContext(Qt::WidgetWithChildrenShortcut);
-    connect(reload, &QShortcut::activated, this, searchAgain);
+    connect(reload, &QShortcut::activated, m_filterLine, &FilterLine::commit);
 }
 
 void MessageBrowser::connectActions()
@@ -732,11 +752,6 @@ void MessageBrowser::connectActions()
         m_pendingSelection.follow(id);
         rowsArrived(); // Its row may be there already.
     });
-    hideWhileMasked(m_filterLine, [this] {
-        const MessageFilter filter = m_filterLine->filter();
-        return !filter.isValid() || !filter.conditions.contents.empty()
-            || !filter.conditions.columns.empty();
-    });
     const auto maskTexts = [this] {
         m_model->setTexts(isMaskOn() ? MessageListModel::Texts::Masked
                                      : MessageListModel::Texts::Shown);
@@ -768,7 +783,7 @@ void MessageBrowser::connectActions()
     connect(m_actions, &MessageActions::filterRequested, m_filterLine,
             [this](const QString &terms) {
                 setView(View::List);
-                m_filterLine->setText(terms);
+                m_filterLine->setSearch(terms);
                 runFilter();
             });
     connect(m_actions, &MessageActions::done, this, &MessageBrowser::jobEnded);
@@ -1027,7 +1042,7 @@ void MessageBrowser::connectState()
     const auto update = [this] { updateActions(); };
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this, update);
     connect(m_panes, &MessagePanes::messageChanged, this, update);
-    connect(m_filterLine, &QLineEdit::textChanged, this, update);
+    connect(m_filterLine, &FilterLine::searchChanged, this, update);
     connect(m_model, &QAbstractItemModel::modelReset, this, update);
     connect(m_model, &QAbstractItemModel::rowsInserted, this, update);
     connect(m_model, &QAbstractItemModel::rowsRemoved, this, update);
@@ -1041,15 +1056,13 @@ void MessageBrowser::connectState()
 void MessageBrowser::updateState()
 {
     using Mode = SearchStatus::Mode;
-    m_status->setMode(m_reports->isLoading()       ? Mode::Reporting
-                          : m_ranLine.isEmpty()    ? Mode::Silent
-                          : view() == View::Fields ? Mode::GapsOnly
-                                                   : Mode::Count);
+    m_status->setMode(m_reports->isLoading()                   ? Mode::Reporting
+                          : m_ranLine.isEmpty() || m_isRefused ? Mode::Silent
+                          : view() == View::Fields             ? Mode::GapsOnly
+                                                               : Mode::Count);
     const bool isEmpty = view() == View::Errors
         ? m_errorGroups->topLevelItemCount() == 0 && !m_reports->isLoading()
         : m_model->rowCount() == 0 && !m_model->isLoading();
-    const bool hasNoMatch = m_model->rowCount() == 0 && !m_model->isLoading();
-    m_reading->setFound(hasNoMatch ? ReadingRow::Found::Nothing : ReadingRow::Found::SomeOrUnknown);
     // A hidden list would pass the focus on to any control of the window.
     if (isEmpty && view() == View::Errors && m_errorGroups->hasFocus())
         m_views->setFocus(Qt::OtherFocusReason);
@@ -1071,26 +1084,22 @@ void MessageBrowser::updateState()
 void MessageBrowser::showEmpty()
 {
     using Links = ListArea::Links;
-    if (view() == View::Errors) {
+    if (m_isRefused) {
+        m_list->showNotice(tr("Nothing was searched. Correct the search, or press Esc."),
+                           Links::None);
+    } else if (view() == View::Errors) {
         m_list->showNotice(tr("None of these messages has an error or an unresolved warning."),
                            Links::None);
     } else if (!m_ranLine.isEmpty()) {
         // The line may hold another filter by now, which has not been run.
-        const QString filter = m_filterLine->text().trimmed() == m_ranLine
-            ? m_filterLine->displayText().trimmed()
-            : isMaskOn() ? masked(m_ranLine)
-                         : m_ranLine;
-        QString text = textForNothingOpen(m_ranLine);
-        if (text.isEmpty())
-            text = tr("No messages match: all are hidden by %1.").arg(filter);
+        const SearchChips ran(m_ranLine, chips().channel());
+        QString text = textForNothingOpen(ran);
+        if (text.isEmpty()) {
+            text = tr("No messages match.");
+            m_removals->showChips(ran);
+        }
         m_list->showNotice((QStringList{text} + m_status->gaps()).join(u'\n'),
                            m_hasSeveralChannels ? Links::ClearFilter : Links::WiderSearch);
-        if (std::ranges::any_of(m_queries, mayMatchInOtherStages))
-            m_list->offerAllStages();
-        if (std::ranges::all_of(splitFilter(m_ranLine), [](const FilterTerm &term) {
-                return term.keyLength == 0 && !term.isNegated;
-            }))
-            m_list->offerPatientSearch();
     } else if (!m_hasSeveralChannels && m_channel.storageMode == StorageMode::Disabled) {
         m_empty->setText(tr("No messages are stored"),
                          tr("Message storage is Disabled for this channel. New messages are "
@@ -1151,7 +1160,7 @@ JobScope MessageBrowser::jobScope()
     }
 
     scope.filter = isMaskOn() ? masked(m_ranLine) : m_ranLine;
-    scope.isSearchOutdated = m_filterLine->text().trimmed() != m_ranLine;
+    scope.isSearchOutdated = filterText() != m_ranLine;
     scope.found = m_model->rowCount();
     scope.isCounted = !m_model->hasOlder() && !m_model->isLoading()
         && m_model->searchedPercent() == 100;
@@ -1227,11 +1236,7 @@ void MessageBrowser::connectTable()
     });
 
     connect(m_list, &ListArea::heightChanged, this, &MessageBrowser::updateSplit);
-    connect(m_list, &ListArea::allStagesRequested, this,
-            [this] { setFilterText(withAllStages(m_ranLine)); });
-    connect(m_list, &ListArea::patientSearchRequested, this,
-            [this] { setFilterText(patientTerm(m_ranLine)); });
-    connect(m_list, &ListArea::clearFilterRequested, this, [this] { m_filterLine->clear(); });
+    connect(m_list, &ListArea::clearFilterRequested, this, [this] { m_filterLine->runSearch({}); });
     connect(m_list, &ListArea::widerSearchRequested, this,
             [this] { Q_EMIT widerSearchRequested(m_ranLine); });
     connect(m_model, &QAbstractItemModel::rowsAboutToBeRemoved, this,
@@ -1263,6 +1268,7 @@ void MessageBrowser::connectTable()
     connect(m_table, &MessageTableView::connectorChosen, this,
             [this](MessageId, MetaDataId connector) { m_panes->setDestination(connector); });
     connect(m_table, &MessageTableView::filterRequested, m_filterLine, &FilterLine::addTerms);
+    connect(m_table, &MessageTableView::searchReplaced, this, &MessageBrowser::setFilterText);
     connect(m_panes, &MessagePanes::filterRequested, m_filterLine, &FilterLine::addTerms);
 }
 
@@ -1284,6 +1290,7 @@ void MessageBrowser::loadChannel()
     m_searched = std::move(searched);
     m_filterLine->setChannel(m_hasSeveralChannels ? combinedChannel(m_searched)
                                                   : m_searched.front());
+    m_facets->setChannels(m_searched);
     enterChannel(m_channelId);
     m_channelNames.clear();
     for (const ChannelSnapshot &snapshot : m_channelService.snapshots())
@@ -1299,12 +1306,11 @@ void MessageBrowser::loadChannel()
 
 void MessageBrowser::runFilter()
 {
-    const MessageFilter filter = m_filterLine->filter();
-    if (!filter.isValid())
-        return;
-
-    const auto queries = m_hasSeveralChannels ? channelQueries(m_filterLine->text(), m_searched)
-                                              : Result(std::vector{filter.query(m_channelId)});
+    // The rows of the last search would be taken for those of a refused one.
+    const QString line = m_filterLine->enteredSearch();
+    const MessageFilter filter = parseMessageFilter(line, chips().channel());
+    m_isRefused = !filter.isValid();
+    const auto queries = m_isRefused ? Result(std::vector<MessageQuery>()) : queriesOf(line);
     m_queries = queries ? *queries : std::vector<MessageQuery>();
     if (queries)
         m_failedBar->dismiss();
@@ -1312,20 +1318,21 @@ void MessageBrowser::runFilter()
         m_failedBar->showState(MessageBar::Kind::Error, queries.error().message);
 
     // These describe the previous list. A running or failed job still needs attention.
-    if (m_filterLine->text().trimmed() != m_ranLine) {
+    if (line != m_ranLine) {
         m_sharingBar->dismiss();
         m_actions->bar()->endResult();
     }
 
     m_pendingSelection.searchStarted(shownMessage());
     m_loader->clear({}); // A message that is still loading may not match the new filter.
-    m_ranLine = m_filterLine->text().trimmed();
+    m_ranLine = line;
     m_status->start(m_queries);
-    m_reading->setSearch(m_ranLine, m_hasSeveralChannels ? combinedChannel(m_searched) : m_channel);
+    m_removals->clear();
+    m_facets->searchStarted();
     m_people->setQueries(m_queries);
     m_table->selectionModel()->clearCurrentIndex(); // So that the same row can be selected again.
     m_model->setSearchedDestinations(searchedDestinations());
-    m_model->setQueries(m_queries);
+    listMatches();
     // The name of a connector depends on the channel, which only a query has.
     const MessageQuery &searched = m_queries.empty() ? filter.conditions : m_queries.front();
     // A column such as MRN does not replace the patient's name.
@@ -1336,6 +1343,15 @@ void MessageBrowser::runFilter()
     updateState();
     highlightMatches();
     Q_EMIT searchStarted();
+}
+
+void MessageBrowser::listMatches()
+{
+    MessageQuery nothing; // The model of one channel always has a query.
+    nothing.channelId = m_channelId;
+    nothing.before = 1;
+    m_model->setQueries(m_queries.empty() && !m_hasSeveralChannels ? std::vector{nothing}
+                                                                   : m_queries);
 }
 
 QStringList MessageBrowser::searchedDestinations() const
@@ -1349,7 +1365,7 @@ void MessageBrowser::highlightMatches()
     const auto query = std::ranges::find(m_queries, m_channelId, &MessageQuery::channelId);
     m_panes->setSearch(query == m_queries.end()
                            ? ContentSearch()
-                           : ContentSearch(query->contents, query->connectors));
+                           : ContentSearch(query->allContents(), query->connectors));
 
     // Another destination's reply would be taken for that of the one which has the error.
     const ErrorGroup *group = view() == View::Errors ? m_errorGroups->currentGroup() : nullptr;
@@ -1400,7 +1416,8 @@ void MessageBrowser::jobEnded()
         // A refresh reads only new and visible rows, but a job can change which others match.
         const MessageId current = view() == View::List ? m_table->currentMessage() : 0;
         m_pendingSelection.keep(current, rowOf(current).row());
-        m_model->setQueries(m_queries);
+        listMatches();
+        m_facets->noteChange();
         m_people->setQueries(m_queries);
     }
     m_loader->reload();
@@ -1468,7 +1485,7 @@ void MessageBrowser::revealRow(const QModelIndex &row)
 
 void MessageBrowser::searchById(MessageId id)
 {
-    m_filterLine->setText(u"id:%1"_s.arg(id));
+    m_filterLine->setSearch(u"id:%1"_s.arg(id));
     runFilter();
 }
 
@@ -1497,9 +1514,8 @@ void MessageBrowser::setFilterText(const QString &line)
 {
     leaveSearch(line);
     setView(View::List);
-    m_filterLine->setText(line);
-    if (!m_filterLine->text().isEmpty()) // Clearing the text has already run the filter.
-        runFilter();
+    m_filterLine->setSearch(line);
+    runFilter();
 }
 
 void MessageBrowser::reprocessMatches()
@@ -1511,7 +1527,12 @@ void MessageBrowser::reprocessMatches()
 
 QString MessageBrowser::filterText() const
 {
-    return m_filterLine->text();
+    return m_filterLine->search();
+}
+
+const SearchChips &MessageBrowser::chips() const
+{
+    return m_filterLine->chips();
 }
 
 void MessageBrowser::loadMessage(MessageId id)

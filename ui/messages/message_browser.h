@@ -25,8 +25,10 @@ class QTimer;
 
 namespace millrace::ui {
 
+class ChipRemovals;
 class EmptyState;
 class ErrorGroupsView;
+class FacetPanel;
 class FieldColumns;
 class FieldsView;
 class FilterLine;
@@ -40,8 +42,8 @@ class MessagePanes;
 class MessageReports;
 class MessageTableView;
 class PeopleRow;
-class ReadingRow;
 class SearchBar;
+class SearchChips;
 class SearchStatus;
 
 /// The Message Browser: a filter, a live table of messages, and the stages of the selected message
@@ -93,6 +95,7 @@ public:
     /// Sets the filter text and runs it.
     void setFilterText(const QString &line);
     QString filterText() const;
+    const SearchChips &chips() const;
     /// Returns the names of the destinations that the shown search is about, if it names any.
     QStringList searchedDestinations() const;
     /// Opens Reprocess for all matches, once the filter has found some.
@@ -137,6 +140,8 @@ private:
     void updateSplit();
     void compare();
     void connectSearchBar();
+    void addSearchAids();
+    Result<std::vector<MessageQuery>> queriesOf(const QString &line) const;
     void connectActions();
     void connectState();
     void followChanges();
@@ -167,6 +172,7 @@ private:
     QModelIndex rowOf(MessageId id) const;
     void loadChannel();
     void runFilter();
+    void listMatches();
     void refresh();
     void jobEnded();
     void dropShown();
@@ -203,6 +209,7 @@ private:
     bool m_mayHaveOutdatedRows = false;
     QString m_formLine; ///< The filter with which the Reprocess form was opened.
     QString m_ranLine; ///< The filter that the table shows.
+    bool m_isRefused = false; ///< Whether that is invalid, so that the table is empty.
 
     QAction *m_compare = nullptr;
     SearchBar *m_searchBar;
@@ -222,7 +229,8 @@ private:
     bool m_reprocessesMatches = false; ///< reprocessMatches() is waiting for the first rows.
     MessageLoader *m_loader = nullptr;
     SearchStatus *m_status = nullptr;
-    ReadingRow *m_reading = nullptr;
+    FacetPanel *m_facets = nullptr;
+    ChipRemovals *m_removals = nullptr;
     PeopleRow *m_people = nullptr;
     FieldColumns *m_fieldColumns = nullptr;
     MessageBar *m_unmatchedBar = nullptr;

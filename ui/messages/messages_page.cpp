@@ -2,11 +2,11 @@
 #include "ui/messages/messages_page.h"
 
 #include "engine/base/literals.h"
-#include "engine/model/matching/filter_words.h"
 #include "engine/model/matching/message_filter.h"
 #include "ui/common/core/channel_list.h"
 #include "ui/common/core/diagnostic_menu.h"
 #include "ui/common/core/script_target.h"
+#include "ui/common/message_filter/search_chips.h"
 #include "ui/common/theme/icons.h"
 #include "ui/common/viewer/changes/changes_page.h"
 #include "ui/common/viewer/message_details.h"
@@ -116,18 +116,12 @@ SearchScopeButton *MessagesPage::addScopeButton(const ChannelId &channel)
     connect(m_browser, &MessageBrowser::searchStarted, button, showDestinations);
 
     connect(button, &SearchScopeButton::connectorTermChosen, this, [this](const QString &chosen) {
-        const QString line = m_browser->filterText();
-        const std::vector<FilterTerm> terms = splitFilter(line);
-        if (chosen.isEmpty() && std::ranges::none_of(terms, isConnectorTerm))
+        const SearchChips &chips = m_browser->chips();
+        if (chosen.isEmpty() && std::ranges::none_of(chips.terms(), choosesConnector))
             return;
 
-        QStringList kept{chosen};
-        for (const FilterTerm &term : terms) {
-            if (!isConnectorTerm(term))
-                kept += line.mid(term.start, term.length);
-        }
         const MessageBrowser::View view = m_browser->view();
-        m_browser->setFilterText(kept.join(u' ').trimmed());
+        m_browser->setFilterText(chips.replaced(choosesConnector, chosen));
         m_browser->setView(view);
     });
     return button;

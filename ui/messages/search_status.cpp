@@ -55,6 +55,19 @@ QStringList gapLines(const std::vector<SearchGap> &gaps, const QHash<ChannelId, 
     return lines;
 }
 
+// Counts the copies whose original is listed too. The field statistics leave these out.
+int resentCopiesIn(const MessageListModel &model)
+{
+    int copies = 0;
+    for (int row = 0; row < model.rowCount() && model.rowCount() <= maxCountedMatches; ++row) {
+        const MessageSummary *message = model.summary(model.index(row, 0));
+        if (message && message->originalId && *message->originalId < message->messageId
+            && model.indexOf(*message->originalId, model.channelAt(row)).isValid())
+            ++copies;
+    }
+    return copies;
+}
+
 } // namespace
 
 SearchStatus::SearchStatus(MessageService &service, MessageListModel &model, SearchBar &bar,
@@ -138,6 +151,10 @@ void SearchStatus::update()
     m_isSlow = false;
     QString result = m_model.hasOlder() ? tr("More than %1 found").arg(found)
                                         : tr("%1 found").arg(found);
+    if (const int copies = m_model.hasOlder() ? 0 : resentCopiesIn(m_model); copies > 0) {
+        result = (copies == 1 ? tr("%1, and %2 resent copy") : tr("%1, and %2 resent copies"))
+                     .arg(grouped(m_model.rowCount() - copies), grouped(copies));
+    }
     if (m_awaitingUnmatched && !m_knowsUnmatched)
         result += u"…"_s;
     if (m_model.searchedPercent() < 100 && !m_model.hasOlder())
@@ -164,9 +181,9 @@ void SearchStatus::findGaps()
     if (m_awaitingGaps || m_model.isLoading() || m_queries.empty())
         return;
     const MessageQuery &query = m_queries.front();
-    const bool readsContent = !query.contents.empty();
+    const bool readsContent = !query.allContents().empty();
     if (readsContent ? m_model.hasOlder() && !listsValues(query) && !searchesPatient(query)
-                     : query.columns.empty())
+                     : !query.readsColumns())
         return;
 
     m_awaitingGaps = std::make_unique<QObject>();

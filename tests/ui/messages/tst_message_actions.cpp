@@ -111,6 +111,7 @@ private Q_SLOTS:
     void reportsRepeatedFailure();
     void closesEarlierTriesWithOneClick();
     void choosesAmongTheGroupsOfARepair();
+    void anEditThatMayHaveArrivedNeedsItsGroup();
     void runsOnlyTheCheckedFollowers();
     void copiesAFixToALaterChannel();
     void exportsEncryptedArchive();
@@ -136,6 +137,9 @@ private Q_SLOTS:
     void filtersByFields();
     void listsThePeopleOfASearch();
     void namesThePatientThatWasSearchedFor();
+    void aSearchedColumnShowsWhatMatched();
+    void namesThePatientAndTypeOfAnAppointment();
+    void previewsCopies();
     void reloadsOnlyNewAndVisibleRows();
     void followsRowsThatStopOrStartMatching();
     void aFieldHasTheStageOfItsPane();
@@ -181,6 +185,7 @@ private:
     QString meaning() const { return find<QLabel>("jobMeaning")->text(); }
     QString startText() const { return find<QPushButton>("jobStart")->text(); }
     void openTableMenu(MessageTableModel::Column column, int row);
+    QString fieldCell(const QString &field) const;
 };
 
 void tst_MessageActions::initTestCase()
@@ -628,6 +633,43 @@ void tst_MessageActions::choosesAmongTheGroupsOfARepair()
     click("jobStart");
     QVERIFY(waitForIdle());
     QCOMPARE(barText().trimmed(), u"3 messages reprocessed and delivered. Left out: 2."_s);
+}
+
+void tst_MessageActions::anEditThatMayHaveArrivedNeedsItsGroup()
+{
+    Message message;
+    message.messageId = 1;
+    message.connectorMessages.resize(2);
+    ConnectorMessage &source = message.connectorMessages[0];
+    source.status = MessageStatus::Transformed;
+    source.raw = Content{adt(1), u"HL7V2"_s};
+    source.sourceMap = {{MapKey::destinationSet, ValueList{qint32(1)}}};
+    ConnectorMessage &destination = message.connectorMessages[1];
+    destination.metaDataId = 1;
+    destination.status = MessageStatus::Error;
+    destination.processingError = u"It failed"_s;
+    destination.sendResult = SendResult::MayHaveArrived;
+    QFile file(m_folder->filePath(u"failure.messages"_s));
+    QVERIFY(file.open(QIODevice::WriteOnly));
+    file.write(messageToDocument({message, {}}) + '\n');
+    file.close();
+    need(m_engine->messages().importMessages(m_channel, {file.fileName()}).result());
+    open();
+    QVERIFY(waitForIdle());
+    choose("reprocess");
+    choose("editFirst");
+
+    const auto needsGroup = [this] {
+        return !find<QPushButton>("jobStart")->isEnabled()
+            && meaning() == u"To send it, check “May have arrived” under Include.";
+    };
+    QCOMPARE(find<QPushButton>("reprocessTo")->text(), find<QAction>("destination1")->text());
+    QVERIFY2(needsGroup(), qPrintable(meaning()));
+    ui::test::keepScreen(*m_browser, u"messages-edit-may-have-arrived"_s);
+    toggle("destination2"); // A choice under To does not replace that check.
+    QVERIFY2(needsGroup(), qPrintable(meaning()));
+    choose("group-may-have-arrived");
+    QVERIFY(find<QPushButton>("jobStart")->isEnabled());
 }
 
 void tst_MessageActions::runsOnlyTheCheckedFollowers()
@@ -1187,7 +1229,7 @@ void tst_MessageActions::deletesOneQueueAndSaysSo()
     QVERIFY(waitForIdle());
     QCOMPARE(barText().trimmed(), u"3 messages deleted for the matching destinations."_s);
     QCOMPARE(model()->rowCount(), 0);
-    type(u"status:Q"_s);
+    m_browser->setFilterText(u"status:Q"_s);
     QVERIFY(waitForIdle());
     QCOMPARE(model()->rowCount(), 3);
 }
@@ -1271,6 +1313,75 @@ void tst_MessageActions::filtersByCells()
     QCOMPARE(model()->rowCount(), 0);
 }
 
+QString tst_MessageActions::fieldCell(const QString &field) const
+{
+    for (int column = 0; column < model()->columnCount(); ++column) {
+        if (model()->fieldAt(column) == field)
+            return model()->index(0, column).data().toString();
+    }
+    return {};
+}
+
+void tst_MessageActions::aSearchedColumnShowsWhatMatched()
+{
+    RawMessage message;
+    message.content = adt(1).trimmed()
+        + "\rOBX|1||26453-1^Erythrocytes||4.5\rOBX|2||718-7^Hemoglobin||13\rOBX|3||K||7\r";
+    need(m_engine->messages().send(m_channel, message).result());
+    open();
+
+    const std::array<std::array<QString, 3>, 7> cases{{
+        {u"OBX-3=718-7"_s, u"OBX-3"_s, u"718-7^Hemoglobin"_s},
+        {u"OBX-3=K"_s, u"OBX-3"_s, u"K"_s},
+        {u"OBX-5 > 6"_s, u"OBX-5"_s, u"13 ~ 7"_s},
+        {u"OBX-5 > 6 where OBX-3 is K"_s, u"OBX-5"_s, u"7"_s},
+        {u"OBX-5 is not 1"_s, u"OBX-5"_s, u"4.5 ~ 13 ~ 7"_s},
+        {u"OBX-5=13 or OBX-3=none"_s, u"OBX-5"_s, u"13"_s},
+        {u"all:OBX-3.2=Hemo*"_s, u"all:OBX-3.2"_s, u"Hemoglobin"_s},
+    }};
+    for (const auto &[search, field, value] : cases) {
+        m_browser->setFilterText(search);
+        QVERIFY(waitForIdle());
+        QTRY_COMPARE_WITH_TIMEOUT(fieldCell(field), value, pollTimeoutMs);
+    }
+}
+
+void tst_MessageActions::namesThePatientAndTypeOfAnAppointment()
+{
+    PropertyTree document = RelayChannel{.name = "Bookings"}.config().document;
+    document.set("sourceConnector/transformer/inboundDataType", "JSON");
+    const ChannelConfig channel = need(authoring::readChannel(document));
+    need(m_engine->channels().saveChannel(channel, Unconditional()).result());
+    m_channel = channel.id;
+    need(m_engine->deployment().apply(ChannelAction::Deploy, m_channel).result());
+    RawMessage message;
+    message.content = R"({"resourceType":"Appointment","participant":[
+        {"actor":{"reference":"Practitioner/1","display":"Dr Careful"}},
+        {"actor":{"identifier":{"value":"room-2"}}},
+        {"actor":{"reference":"Patient/7","display":"Ann Lee"}}]})";
+    need(m_engine->messages().send(m_channel, message).result());
+    open();
+    QTRY_COMPARE_WITH_TIMEOUT(fieldCell(patientField), u"Ann Lee · Patient/7"_s, pollTimeoutMs);
+    QTRY_COMPARE_WITH_TIMEOUT(fieldCell(u"$.resourceType"_s), u"Appointment"_s, pollTimeoutMs);
+    ui::test::keepScreen(*m_browser, u"messages-appointment"_s);
+}
+
+void tst_MessageActions::previewsCopies()
+{
+    send(1, 2);
+    savePreprocessor("return message.replace('GIVEN', 'OTHER');");
+    QVERIFY(m_engine->deployment().apply(ChannelAction::Deploy, m_channel).result());
+    open();
+    QVERIFY(waitForIdle());
+    select({0, 1});
+    openForCopies();
+    const QString preview = find<QLabel>("copyPreview")->text();
+    QVERIFY2(preview.startsWith(u"Preview of all 2: PID-5.2"), qPrintable(preview));
+    choose("compareCopies");
+    QVERIFY(find<QWidget>("previewComparison")->isVisible());
+    ui::test::keepScreen(*m_browser, u"messages-copy-preview"_s);
+}
+
 void tst_MessageActions::namesThePatientThatWasSearchedFor()
 {
     RawMessage message;
@@ -1278,13 +1389,7 @@ void tst_MessageActions::namesThePatientThatWasSearchedFor()
                                      "123||First^Robin\rPID|2||871||Second^Kim");
     need(m_engine->messages().send(m_channel, message).result());
     open();
-    const auto cell = [this] {
-        for (int column = 0; column < model()->columnCount(); ++column) {
-            if (model()->headerData(column, Qt::Horizontal, Qt::DisplayRole) == patientField)
-                return model()->index(0, column).data().toString();
-        }
-        return QString();
-    };
+    const auto cell = [this] { return fieldCell(patientField); };
 
     type(u"patient:second"_s);
     QTRY_COMPARE_WITH_TIMEOUT(cell(), u"Second, Kim · 871 · …"_s, pollTimeoutMs);
@@ -1362,7 +1467,7 @@ void tst_MessageActions::listsThePeopleOfASearch()
     QContextMenuEvent event(QContextMenuEvent::Keyboard, {}, {});
     QApplication::sendEvent(table->viewport(), &event);
     inOpenMenu(named(u"Search for this patient"_s));
-    QCOMPARE(m_browser->filterText(), u"Kim patient:\"Sampleson Kim 000871\""_s);
+    QCOMPARE(m_browser->filterText(), u"patient:\"000871\""_s);
 
     RawMessage merge;
     merge.content = adt(1).replace("1001||FAM1^GIVEN", "77||Newname^Robin") + "\rMRG|000123\r";
@@ -1418,15 +1523,9 @@ void tst_MessageActions::aFieldHasTheStageOfItsPane()
     m_browser->setFilterText(u"PID-5.1=OTHER"_s);
     QVERIFY(waitForIdle());
     QCOMPARE(model()->rowCount(), 0);
-    ui::test::keepScreen(*m_browser, u"messages-other-stages"_s);
-    choose("allStages");
-    QCOMPARE(m_browser->filterText(), u"all:PID-5.1=OTHER"_s);
-    QCOMPARE(model()->rowCount(), 1);
-
-    m_browser->setFilterText(u"Jose Munoz"_s);
+    m_browser->setFilterText(u"all:PID-5.1=OTHER"_s);
     QVERIFY(waitForIdle());
-    choose("patientSearch");
-    QCOMPARE(m_browser->filterText(), u"patient:\"Jose Munoz\""_s);
+    QCOMPARE(model()->rowCount(), 1);
 }
 
 void tst_MessageActions::reloadsOnlyNewAndVisibleRows()

@@ -224,14 +224,14 @@ void tst_MessageBrowser::filters()
     auto *text = m_browser->findChild<QLabel *>(u"emptyText"_s);
     QVERIFY(waitForIdle());
     QVERIFY(text->isVisible());
-    QVERIFY2(text->text().contains(u"status:E"_s), qPrintable(text->text()));
+    QCOMPARE(text->text(), u"No messages match."_s);
     QCOMPARE(m_browser->shownMessage(),
              MessageId(0)); // The panes show only messages that are in the table.
     QTest::mouseClick(m_browser->findChild<QAbstractButton *>(u"emptyAction"_s), Qt::LeftButton);
     QVERIFY(waitForIdle());
     QCOMPARE(model()->rowCount(), 12);
     QCOMPARE(m_browser->shownMessage(), MessageId(12));
-    QVERIFY(line()->text().isEmpty());
+    QVERIFY(m_browser->filterText().isEmpty());
     type(u"id:3..5"_s);
     QVERIFY(waitForIdle());
     QCOMPARE(model()->rowCount(), 3);
@@ -281,7 +281,8 @@ void tst_MessageBrowser::wrongFilterExplainsItself()
     QVERIFY(problem->isVisible());
     QVERIFY(problem->text().contains(u"not a status"_s));
     QVERIFY(line()->property("invalid").toBool());
-    QCOMPARE(model()->rowCount(), 1); // the last valid result stays
+    QVERIFY(waitForIdle());
+    QCOMPARE(model()->rowCount(), 0); // Its rows would be taken for the result.
     type(u"status:S"_s);
     QVERIFY(!problem->isVisible());
     QVERIFY(waitForIdle());

@@ -794,16 +794,14 @@ void tst_MessageTable::completesWords()
     QCOMPARE(line.text(), u"status:"_s);
     QTest::keyClicks(&line, u"er"_s);
     QVERIFY(takeFirst());
-    QCOMPARE(line.text(), u"status:error"_s);
-    QTest::keyClicks(&line, u" connector:l"_s);
+    QCOMPARE(line.search(), u"status:error"_s);
+    QTest::keyClicks(&line, u"connector:l"_s);
     QVERIFY(takeFirst());
-    QCOMPARE(line.text(), u"status:error connector:Lab"_s);
-    QCOMPARE(run.count(), 0); // choosing is not running
-    QTest::keyClick(&line, Qt::Key_Return);
-    QCOMPARE(run.count(), 1);
+    QCOMPARE(line.search(), u"status:error connector:Lab"_s);
+    QCOMPARE(run.count(), 2); // Once for each value.
     QCOMPARE(line.filter().conditions.connectors, std::vector<MetaDataId>{2});
     QTest::keyClick(&line, Qt::Key_Escape);
-    QCOMPARE(run.count(), 2); // emptied: all messages again
+    QCOMPARE(run.count(), 3); // emptied: all messages again
 }
 
 void tst_MessageTable::aMessageThatLeavesTheFilterIsNotReplaced()

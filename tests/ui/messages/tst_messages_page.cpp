@@ -7,7 +7,6 @@
 #include "tests/ui/adt_channel.h"
 #include "tests/ui/screens.h"
 #include "tests/ui/window_fixture.h"
-#include "ui/common/message_filter/search_bar.h"
 #include "ui/common/viewer/changes/changes_page.h"
 #include "ui/common/viewer/message_details.h"
 #include "ui/common/viewer/message_panes.h"
@@ -150,51 +149,6 @@ private Q_SLOTS:
                         ->text()
                         .contains(u"O5, O6, O7, O8"));
         QCOMPARE(list->fieldColumns(), QStringList{patientField});
-    }
-
-    void aSearchShowsItsReading_andOffersOthers()
-    {
-        start({});
-        send("MSH|^~\\&|A||||||ORU^R01|1|P|2.5\rPID|1||7||Lee^Ann\rOBX|1||K||4\rOBX|2||NA||140\r");
-        MessageBrowser *browser = open(targetForMessages(m_id));
-        const auto *reading = browser->findChild<QLabel *>(u"searchReading"_s);
-        const auto offers = [browser] {
-            return browser->findChildren<QAbstractButton *>(u"searchOffer"_s);
-        };
-        const auto count = [browser] {
-            return waitForIdle() ? browser->table()->messages()->rowCount() : -1;
-        };
-        QVERIFY(!reading->isVisible());
-
-        browser->setFilterText(u"OBX-3 is not K lee"_s);
-        QCOMPARE(count(), 0);
-        QCOMPARE(reading->text(), u"Searching for: no OBX-3 is \"K\". Or try:"_s);
-        QVERIFY(reading->isVisible() && reading->width() >= reading->sizeHint().width());
-        offers().front()->click();
-        QCOMPARE(browser->filterText(), u"any OBX-3 is not \"K\" lee"_s);
-        QCOMPARE(count(), 1);
-
-        browser->setFilterText(u"OBX-3=K OBX-5>6"_s);
-        QCOMPARE(count(), 1);
-        keepScreen(**m_window, u"messages-reading"_s);
-        offers().front()->click();
-        QCOMPARE(count(), 0);
-
-        browser->setFilterText(u"PID-5=Ann"_s);
-        QCOMPARE(count(), 0);
-        keepScreen(**m_window, u"messages-reading-empty"_s);
-        offers().front()->click();
-        QCOMPARE(count(), 1);
-        setMasking(Masking::On);
-        const QString shown = reading->text() + offers().front()->text();
-        setMasking(Masking::Off);
-        QVERIFY(!shown.contains(u"Ann"));
-
-        // In version 1.5, a saved search like this one looked for three words.
-        browser->setFilterText(u"PID-3 is 7"_s);
-        browser->findChild<SearchBar *>()->beginSaving();
-        browser->findChild<QAbstractButton *>(u"saveSearch"_s)->click();
-        QVERIFY(browser->findChild<QLabel *>(u"filterProblem"_s)->text().contains(u"two ways"));
     }
 
     void fieldsAreReadOnlyForVisibleRows_andOutputsObeyMask()

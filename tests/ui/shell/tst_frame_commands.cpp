@@ -7,6 +7,7 @@
 #include "tests/ui/workspace_fixture.h"
 #include "ui/common/channel_commands/channel_template.h"
 #include "ui/common/core/command_registry.h"
+#include "ui/common/message_filter/filter_line.h"
 #include "ui/common/widgets/link_button.h"
 #include "ui/common/widgets/mask_switch.h"
 #include "ui/common/widgets/message_bar.h"
@@ -306,7 +307,7 @@ void tst_FrameCommands::locatorFindsPatients()
     QCOMPARE(found().value(0), patient);
     QTest::keyClick(locator(), Qt::Key_Return);
     QVERIFY(waitForIdle());
-    QCOMPARE(m_window->pages()->current()->findChild<QLineEdit *>(u"filterLine"_s)->text(),
+    QCOMPARE(m_window->pages()->current()->findChild<FilterLine *>()->search(),
              u"patient:\"Ann Lee\""_s);
 }
 

@@ -3,14 +3,16 @@
 
 #include "engine/base/literals.h"
 #include "engine/model/diagnostics/diagnostic_table.h"
-#include "engine/model/matching/filter_words.h"
 #include "engine/model/matching/message_filter.h"
 #include "engine/model/message/message_status.h"
+#include "ui/common/widgets/mask_switch.h"
 
 #include <QCoreApplication>
 #include <QDate>
+#include <QRegularExpression>
 
 #include <algorithm>
+#include <ranges>
 
 namespace millrace::ui {
 
@@ -21,30 +23,47 @@ struct FilterCompletionTr
     Q_DECLARE_TR_FUNCTIONS(FilterCompletion)
 };
 
-std::vector<FilterChoice> words(const ChannelConfig &channel, bool isNegated)
+struct KnownValue
+{
+    QString text;
+    QString help;
+};
+
+const MetaDataColumn *columnOfSubject(const QString &subject, const ChannelConfig &channel)
+{
+    const auto found = std::ranges::find_if(
+        channel.metaDataColumns, [&subject](const MetaDataColumn &column) {
+            return columnKey(column.name).compare(subject, Qt::CaseInsensitive) == 0;
+        });
+    return found == channel.metaDataColumns.end() ? nullptr : &*found;
+}
+
+const FilterKeyword *keywordAt(const CompletionPoint &point)
+{
+    const bool isColumn = point.term && point.term->kind == SearchTerm::Kind::Column;
+    return isColumn ? nullptr : filterKeyword(point.subject);
+}
+
+std::vector<FilterChoice> keywordChoices(const ChannelConfig &channel)
 {
     std::vector<FilterChoice> choices;
+    const auto add = [&choices](const QString &name, QChar sign, const QString &help) {
+        choices.push_back({FilterChoice::Kind::Subject, name, help, {}, name, name + sign});
+    };
     for (const FilterKeyword &word : filterKeywords()) {
-        const bool takesNot = word.key == FilterKey::Status || word.key == FilterKey::Has
-            || word.key == FilterKey::Content || word.key == FilterKey::Outcome
-            || word.key == FilterKey::Patient;
-        if (!isNegated || takesNot)
-            choices.push_back({word.word() + QLatin1Char(':'), word.helpText()});
+        if (word.word() == u"text") { // The many kinds of content come last.
+            for (const MetaDataColumn &column : channel.metaDataColumns)
+                add(columnKey(column.name).toLower(), u'=',
+                    FilterCompletionTr::tr("the column %1").arg(column.name));
+        }
+        add(word.word(), u':', word.helpText());
     }
-    const auto contents = std::find_if(
-        choices.begin(), choices.end(),
-        [](const FilterChoice &choice) { return choice.text == QLatin1String("text:"); });
-    std::vector<FilterChoice> columns;
-    for (const MetaDataColumn &column : channel.metaDataColumns)
-        columns.push_back({columnKey(column.name).toLower() + QLatin1Char('='),
-                           FilterCompletionTr::tr("the column %1").arg(column.name)});
-    choices.insert(contents, columns.begin(), columns.end());
     return choices;
 }
 
-std::vector<FilterChoice> valuesOfWord(const FilterKeyword &word, const ChannelConfig &channel)
+std::vector<KnownValue> valuesOfWord(const FilterKeyword &word, const ChannelConfig &channel)
 {
-    std::vector<FilterChoice> choices;
+    std::vector<KnownValue> choices;
     switch (word.key) {
     case FilterKey::Status:
         for (const MessageStatus status : allMessageStatuses)
@@ -58,7 +77,7 @@ std::vector<FilterChoice> valuesOfWord(const FilterKeyword &word, const ChannelC
         choices.push_back({u"Source"_s, {}});
         for (const ConnectorConfig &destination : channel.destinations)
             choices.push_back(
-                {quotedFilterValue(destination.name),
+                {destination.name,
                  FilterCompletionTr::tr("destination %1").arg(destination.metaDataId)});
         break;
     case FilterKey::After:
@@ -94,71 +113,225 @@ std::vector<FilterChoice> valuesOfWord(const FilterKeyword &word, const ChannelC
     return choices;
 }
 
-std::vector<FilterChoice> valuesOfColumn(const MetaDataColumn &column, const ColumnValues &valuesOf)
+std::vector<FilterChoice> knownValueChoices(const CompletionPoint &point,
+                                            const CompletionSource &source)
 {
+    std::vector<KnownValue> values;
+    const MetaDataColumn *column = columnOfSubject(point.subject, source.channel);
+    if (const FilterKeyword *keyword = keywordAt(point)) {
+        values = valuesOfWord(*keyword, source.channel);
+    } else if (column && column->type == MetaDataColumnType::Boolean) {
+        values = {{u"true"_s, {}}, {u"false"_s, {}}};
+    } else if (column && source.columnValues && !isMaskOn()) {
+        for (const QString &value : source.columnValues(column->name))
+            values.push_back({value, {}});
+    }
+
     std::vector<FilterChoice> choices;
-    if (column.type == MetaDataColumnType::Boolean)
-        return {{u"true"_s, {}}, {u"false"_s, {}}};
-    for (const QString &value : valuesOf ? valuesOf(column.name) : QStringList())
-        choices.push_back({quotedFilterValue(value), {}});
+    choices.reserve(values.size());
+    for (const KnownValue &value : values)
+        choices.push_back({FilterChoice::Kind::Value, value.text, value.help, {}, value.text});
     return choices;
 }
 
-void keepMatching(std::vector<FilterChoice> &choices, QString typed)
+// Those that begin with `typed` come first.
+std::vector<FilterChoice> choicesWith(std::vector<FilterChoice> choices, const QString &typed)
 {
-    typed.remove(QLatin1Char('"'));
-    const auto bare = [](const FilterChoice &choice) {
-        return QString(choice.text).remove(QLatin1Char('"'));
-    };
-    std::erase_if(choices, [&](const FilterChoice &choice) {
-        return !bare(choice).contains(typed, Qt::CaseInsensitive);
+    std::erase_if(choices, [&typed](const FilterChoice &choice) {
+        return !choice.word.contains(typed, Qt::CaseInsensitive);
     });
-    std::stable_partition(choices.begin(), choices.end(), [&](const FilterChoice &choice) {
-        return bare(choice).startsWith(typed, Qt::CaseInsensitive);
+    std::ranges::stable_partition(choices, [&typed](const FilterChoice &choice) {
+        return choice.word.startsWith(typed, Qt::CaseInsensitive);
     });
+    return choices;
+}
+
+bool isWantedAt(const CompletionPoint &point, const SearchCompletion &completion)
+{
+    using enum CompletionPoint::Wanted;
+    using Kind = SearchCompletion::Kind;
+    if (point.wanted == Values)
+        return completion.kind == (keywordAt(point) ? Kind::Patient : Kind::Value);
+    return point.wanted == Anything || completion.kind == Kind::Field;
+}
+
+bool staysUnderMask(const SearchCompletion &completion, const CompletionSource &source)
+{
+    using enum SearchCompletion::Kind;
+    const ValueMask mask = source.valueMask();
+    if (completion.kind == Field)
+        return maskedPath(completion.condition, mask) == completion.condition;
+    if (completion.kind != Value)
+        return completion.kind == Outcome || completion.kind == Destination;
+    const auto isHidden = [&mask](const SearchTerm &term) { return isHiddenBy(term, mask); };
+    return mask(completion.field, completion.text) == completion.text
+        && std::ranges::none_of(splitSearch(completion.condition, source.channel), isHidden);
+}
+
+std::vector<FilterChoice> storedChoices(const CompletionPoint &point,
+                                        const CompletionSource &source,
+                                        const SearchCompletions &found)
+{
+    std::vector<FilterChoice> choices;
+    for (const SearchCompletion &each : found.completions) {
+        if (!isWantedAt(point, each) || (isMaskOn() && !staysUnderMask(each, source)))
+            continue;
+        FilterChoice choice{FilterChoice::Kind::Value,
+                            each.text.simplified(),
+                            each.place,
+                            each.meaning,
+                            each.text,
+                            each.condition,
+                            each.messages};
+        if (each.kind == SearchCompletion::Kind::Field) {
+            choice.kind = FilterChoice::Kind::Subject;
+            choice.word = each.condition;
+            choice.inserted += u" is "_s;
+        }
+        choices.push_back(std::move(choice));
+    }
+    return choices;
+}
+
+QString storedHeading(const std::vector<FilterChoice> &choices, const SearchCompletions &found)
+{
+    const auto fields = std::ranges::count(choices, FilterChoice::Kind::Subject,
+                                           &FilterChoice::kind);
+    const QString kinds = fields == 0   ? FilterCompletionTr::tr("Values")
+        : fields == std::ssize(choices) ? FilterCompletionTr::tr("Fields")
+                                        : FilterCompletionTr::tr("Fields and values");
+    return (found.isPartial ? FilterCompletionTr::tr("%1, counted in the newest messages only")
+                            : FilterCompletionTr::tr("%1, in the messages found"))
+        .arg(kinds);
+}
+
+CompletionPoint pointInCondition(const QString &text, const SearchTerm &term)
+{
+    static const QRegularExpression withoutValue(uR"((?i:\bempty|\bexists?)\s*\z)"_s);
+    const WrittenComparison &comparison = term.condition.comparison;
+    const int start = std::min(term.valueStart, int(text.size()));
+    const bool hasEnded = (text.back().isSpace() && !text.sliced(start).trimmed().isEmpty()
+                           && !text.trimmed().endsWith(u','))
+        || (comparison.testsEmptiness() && text.contains(withoutValue));
+    if (hasEnded && text.back().isSpace())
+        return {CompletionPoint::Wanted::Anything, {}, {}, int(text.size())};
+    if (hasEnded || !term.condition.where.empty())
+        return {};
+
+    CompletionPoint point = valuePoint(comparison.field, text, start);
+    if (text.sliced(start, point.start - start).trimmed().isEmpty())
+        point.term = term;
+    return point;
 }
 
 } // namespace
 
-FilterChoices filterChoices(const QString &before, const ChannelConfig &channel,
-                            const ColumnValues &valuesOf)
+ValueMask CompletionSource::valueMask() const
 {
-    const std::vector<FilterTerm> terms = splitFilter(before);
-    const bool isInTerm = !terms.empty()
-        && terms.back().start + terms.back().length == before.size();
-    if (!isInTerm)
-        return {int(before.size()), words(channel, false)};
+    return mask ? mask
+                : [](const QString &, const QString &value) { return QString(value.size(), u'•'); };
+}
 
-    const FilterTerm &term = terms.back();
-    FilterChoices result;
-    if (term.key.isEmpty()) {
-        if (term.isQuoted)
-            return result;
-        result.start = term.start + (term.isNegated ? 1 : 0);
-        result.choices = words(channel, term.isNegated || term.value == QLatin1String("-"));
-        if (term.value == QLatin1String("-"))
-            ++result.start;
-    } else {
-        result.start = term.start + term.keyLength;
-        const FilterKeyword *keyword = term.op == FilterOperator::Colon ? filterKeyword(term.key)
-                                                                        : nullptr;
-        if (keyword) {
-            result.choices = valuesOfWord(*keyword, channel);
-            const bool isList = keyword->key == FilterKey::Status
-                || keyword->key == FilterKey::Connector || keyword->key == FilterKey::Outcome;
-            if (const qsizetype comma = before.lastIndexOf(QLatin1Char(','));
-                isList && comma >= result.start)
-                result.start = int(comma) + 1;
-        } else {
-            for (const MetaDataColumn &column : channel.metaDataColumns) {
-                if (columnKey(column.name).compare(term.key, Qt::CaseInsensitive) == 0)
-                    result.choices = valuesOfColumn(column, valuesOf);
-            }
-        }
+CompletionPoint valuePoint(const QString &subject, const QString &text, int start)
+{
+    bool isInQuotes = false;
+    for (int at = start; at < text.size(); ++at) {
+        isInQuotes = isInQuotes != (text[at] == u'"');
+        const bool precedesValue = text[at] == u',' || (at == start && text[at].isSpace());
+        if (precedesValue && !isInQuotes)
+            start = at + 1;
+    }
+    return {CompletionPoint::Wanted::Values, text.sliced(start).remove(u'"').trimmed(), subject,
+            start};
+}
+
+CompletionPoint completionPoint(const QString &text, const ChannelConfig &channel)
+{
+    std::vector<SearchTerm> terms = splitSearch(text, channel);
+    while (!terms.empty() && !terms.back().members.empty() && !text.trimmed().endsWith(u')'))
+        terms = std::vector(terms.back().members);
+    if (!terms.empty() && terms.back().isCondition())
+        return pointInCondition(text, terms.back());
+
+    // The last words are completed together, as in `not detec`.
+    int start = int(text.size());
+    for (const SearchTerm &term : terms | std::views::reverse) {
+        if (term.kind != SearchTerm::Kind::Text || term.isQuoted)
+            break;
+        start = term.start + term.length - int(term.text.size());
+        if (term.isNegated || term.followsAnd)
+            break;
+    }
+    if (start == text.size() && !text.isEmpty() && !text.back().isSpace())
+        return {};
+    return {CompletionPoint::Wanted::Anything, text.sliced(start).trimmed(), {}, start};
+}
+
+std::optional<CompletionRequest> completionRequest(const CompletionPoint &point,
+                                                   const ChannelConfig &channel)
+{
+    if (point.wanted == CompletionPoint::Wanted::Nothing)
+        return std::nullopt;
+    if (const FilterKeyword *keyword = keywordAt(point)) {
+        return keyword->key == FilterKey::Patient
+            ? std::optional(CompletionRequest{{}, point.typed})
+            : std::nullopt;
+    }
+    if (columnOfSubject(point.subject, channel))
+        return std::nullopt;
+    return CompletionRequest{{}, point.typed, point.subject};
+}
+
+std::vector<FilterChoice> filterChoices(const CompletionPoint &point,
+                                        const CompletionSource &source,
+                                        const SearchCompletions &found)
+{
+    using enum CompletionPoint::Wanted;
+    std::vector<FilterChoice> choices;
+    if (point.wanted == Nothing)
+        return choices;
+
+    if (const auto stored = storedChoices(point, source, found); !stored.empty()) {
+        choices.push_back({FilterChoice::Kind::Heading, storedHeading(stored, found)});
+        choices.append_range(stored);
+    }
+    if (point.wanted == Values) {
+        choices.append_range(choicesWith(knownValueChoices(point, source), point.typed));
+    } else if (const auto words = choicesWith(keywordChoices(source.channel), point.typed);
+               !words.empty() && point.wanted != Fields) {
+        choices.push_back(
+            {FilterChoice::Kind::Heading, FilterCompletionTr::tr("Keywords and columns")});
+        choices.append_range(words);
     }
 
-    keepMatching(result.choices, before.sliced(result.start));
-    return result;
+    if (point.wanted == Anything && !point.typed.isEmpty()) {
+        const QString shown = isMaskOn() ? source.valueMask()({}, point.typed) : point.typed;
+        choices.push_back({FilterChoice::Kind::Text,
+                           u"“%1”"_s.arg(shown),
+                           FilterCompletionTr::tr("anywhere, as text"),
+                           {},
+                           point.typed,
+                           quotedConstant(point.typed)});
+    }
+    return choices;
+}
+
+QString completedSearch(const QString &text, const CompletionPoint &point,
+                        const FilterChoice &choice, const ChannelConfig &channel)
+{
+    if (point.wanted != CompletionPoint::Wanted::Values)
+        return text.first(point.start) + choice.inserted;
+
+    // The engine knows the component and the `where` of a value. The operator is the user's.
+    std::vector<SearchTerm> known = splitSearch(choice.inserted, channel);
+    if (point.term && known.size() == 1 && known.front().isCondition()) {
+        known.front().condition.comparison.test = point.term->condition.comparison.test;
+        known.front().condition.comparison.quantifier = point.term->condition.comparison.quantifier;
+        known.front().isNegated = point.term->isNegated;
+        return text.first(point.term->start) + searchLabel(known.front());
+    }
+    return text.first(point.start)
+        + (keywordAt(point) ? quotedFilterValue(choice.word) : quotedConstant(choice.word));
 }
 
 } // namespace millrace::ui

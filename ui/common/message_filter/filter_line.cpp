@@ -2,20 +2,22 @@
 #include "ui/common/message_filter/filter_line.h"
 
 #include "engine/base/literals.h"
-#include "engine/model/matching/filter_words.h"
+#include "ui/common/message_filter/chip_editor.h"
+#include "ui/common/message_filter/chip_strip.h"
+#include "ui/common/message_filter/search_completer.h"
+#include "ui/common/theme/focus.h"
 #include "ui/common/theme/fonts.h"
-#include "ui/common/theme/tokens.h"
-#include "ui/common/widgets/small_rows.h"
+#include "ui/common/theme/icons.h"
+#include "ui/common/widgets/mask_switch.h"
+#include "ui/common/widgets/popups.h"
 
-#include <QAbstractItemView>
+#include <QAbstractButton>
 #include <QClipboard>
-#include <QCompleter>
-#include <QCoreApplication>
 #include <QGuiApplication>
+#include <QHBoxLayout>
 #include <QInputMethodEvent>
 #include <QKeyEvent>
-#include <QPainter>
-#include <QStandardItemModel>
+#include <QMenu>
 #include <QStyle>
 #include <QTextCharFormat>
 
@@ -23,74 +25,333 @@ namespace millrace::ui {
 
 namespace {
 
-constexpr int helpRole = Qt::UserRole;
+constexpr int clearButtonWidth = 30;
 
-// Paints a completion with its help text.
-class ChoiceDelegate : public SmallRowDelegate
+bool typesText(const QKeyEvent &event)
 {
-public:
-    using SmallRowDelegate::SmallRowDelegate;
-
-    void paint(QPainter *painter, const QStyleOptionViewItem &option,
-               const QModelIndex &index) const override
-    {
-        SmallRowDelegate::paint(painter, option, index);
-        const QString help = index.data(helpRole).toString();
-        const int left = option.fontMetrics.horizontalAdvance(index.data().toString())
-            + scaled(24, option.font);
-        const QRect rect = option.rect.adjusted(left, 0, -scaled(8, option.font), 0);
-        painter->setFont(option.font);
-        painter->setPen(Tokens::of(option.palette)[Token::Text2]);
-        painter->drawText(rect, Qt::AlignRight | Qt::AlignVCenter | Qt::TextSingleLine,
-                          option.fontMetrics.elidedText(help, Qt::ElideRight, rect.width()));
-    }
-};
+    return !event.text().isEmpty() && event.text().front().isPrint()
+        && (event.modifiers() & (Qt::ControlModifier | Qt::AltModifier)) != Qt::ControlModifier;
+}
 
 } // namespace
 
 FilterLine::FilterLine(QWidget *parent)
-    : FilterEdit(u"filter"_s,
-                 tr("patient:…  PID-3=…  after:today  or any text; press Down for keywords"),
-                 parent),
-      m_completer(new QCompleter(this)), m_choices(new QStandardItemModel(this))
+    : QLineEdit(parent), m_row(new ChipStrip(this)), m_status(new QHBoxLayout(this)),
+      m_clear(addAction(icon(u"close"_s, Token::Text2), TrailingPosition)),
+      m_rowHeight(sizeHint().height())
 {
     setObjectName(u"filterLine"_s);
     setProperty("helpKeyword", u"Searching messages"_s);
     setAccessibleName(tr("Filter the messages"));
-    m_completer->setModel(m_choices);
-    m_completer->setWidget(this);
-    m_completer->setCompletionMode(QCompleter::UnfilteredPopupCompletion);
-    m_completer->setMaxVisibleItems(12);
-    m_completer->popup()->setItemDelegate(new ChoiceDelegate(m_completer->popup()));
-    m_completer->popup()->setObjectName(u"filterChoices"_s);
-    m_completer->popup()->setAccessibleName(tr("Suggestions"));
-    connect(m_completer, QOverload<const QString &>::of(&QCompleter::activated), this,
-            &FilterLine::insertCompletion);
-    connect(this, &QLineEdit::textChanged, this, [this](const QString &text) {
-        read();
-        if (text.isEmpty())
-            Q_EMIT run();
-    });
-
-    connect(this, &QLineEdit::textEdited, this, [this] {
-        listPastedValues();
-        complete(Ask::Typed);
-    });
     setMaxLength(std::numeric_limits<int>::max()); // A pasted list must not be cut.
+    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed); // Chips must not widen the window.
+    setMinimumWidth(scaled(160, this));
+    m_status->setSpacing(scaled(6, this));
+    m_status->setSizeConstraint(QLayout::SetNoConstraint);
+    m_status->addStretch();
+    m_clear->setToolTip(tr("Clear (Esc)"));
+    findChildren<QAbstractButton *>().last()->setAccessibleName(m_clear->toolTip());
+    connect(m_clear, &QAction::triggered, this, [this] { runSearch({}); });
+
+    connect(this, &QLineEdit::textChanged, this, &FilterLine::read);
+    connect(this, &QLineEdit::textEdited, this, &FilterLine::followEdit);
+    m_completer = new SearchCompleter(this, m_source, [this] {
+        // The label of the last chip may precede the text.
+        const QString context = m_chips.inContext(text());
+        return context.size() == text().size() ? completionPoint(context, m_source.channel)
+                                               : CompletionPoint();
+    });
+    connect(m_completer, &SearchCompleter::chosen, this, &FilterLine::takeChoice);
+    connectChips();
+    hideWhileMasked(this, [this] {
+        return !typedFilter().isValid()
+            || std::ranges::any_of(
+                splitSearch(m_chips.inContext(text()), m_source.channel),
+                [this](const SearchTerm &term) { return isHiddenBy(term, m_source.valueMask()); });
+    });
+    setChips({});
+}
+
+void FilterLine::connectChips()
+{
+    connect(m_row, &ChipStrip::editRequested, this, &FilterLine::editChip);
+    connect(m_row, &ChipStrip::menuRequested, this, &FilterLine::showChipMenu);
+    connect(m_row, &ChipStrip::removalRequested, this,
+            [this](int index) { replaceChip(index, {}); });
+    onMaskChanged(this, [this] {
+        showChips();
+        read();
+    });
 }
 
 void FilterLine::setChannel(const ChannelConfig &channel)
 {
-    m_channel = channel;
+    m_source.channel = channel;
+    m_chips = {m_chips.line(), channel};
+    showChips();
+    const bool showsRefusal = m_wasRefused && search() == m_entered;
+    if (showsRefusal && filter().isValid()) // It names a column or connector of this channel.
+        setSearch(m_entered);
     read();
+}
+
+void FilterLine::setSources(Completion complete,
+                            std::function<QStringList(const QString &)> columnValues,
+                            ValueMask mask)
+{
+    m_complete = std::move(complete);
+    m_source.complete = [this](CompletionRequest request) {
+        return m_complete(m_chips.line(), std::move(request));
+    };
+    m_source.columnValues = std::move(columnValues);
+    m_source.mask = std::move(mask);
+}
+
+QString FilterLine::shownChip(const SearchChips &chips, int index) const
+{
+    const SearchTerm &term = chips.terms()[size_t(index)];
+    if (term.problem.message.isEmpty())
+        return chipText(isMaskOn() ? maskedTerm(term, m_source.valueMask()) : term);
+    const QString typed = chips.line().mid(term.start, term.length);
+    return isMaskOn() ? m_source.valueMask()({}, typed) : typed;
+}
+
+QString FilterLine::shownChips(const SearchChips &chips) const
+{
+    QStringList texts;
+    for (int index = 0; index < chips.count(); ++index)
+        texts += shownChip(chips, index);
+    return texts.join(u" and "_s);
+}
+
+QString FilterLine::search() const
+{
+    return m_chips.withTyped(text());
+}
+
+MessageFilter FilterLine::typedFilter() const
+{
+    return parseMessageFilter(m_chips.inContext(text()), m_source.channel);
+}
+
+MessageFilter FilterLine::filter() const
+{
+    const MessageFilter typed = typedFilter();
+    return typed.isValid() ? parseMessageFilter(search(), m_source.channel) : typed;
+}
+
+void FilterLine::setSearch(const QString &line)
+{
+    const QString wanted = line.trimmed(); // `line` may be that of the chips.
+    const bool isValid = parseMessageFilter(wanted, m_source.channel).isValid();
+    m_completer->close();
+    m_entered = wanted;
+    m_isTakenBack = false;
+    setText({});
+    setChips(isValid ? wanted : QString());
+    m_wasRefused = !isValid;
+    setText(isValid ? QString() : wanted);
+}
+
+void FilterLine::runSearch(const QString &line)
+{
+    setSearch(line);
+    Q_EMIT run();
 }
 
 void FilterLine::addTerms(const QString &terms)
 {
-    m_completer->popup()->hide();
-    setText(withFilterTerms(text(), terms));
-    if (m_problem.isEmpty() && !text().isEmpty())
-        Q_EMIT run();
+    runSearch(withFilterTerms(m_chips.line(), terms, m_source.channel));
+}
+
+void FilterLine::setChips(const QString &line)
+{
+    if (m_editor) // It knows its chip by the index.
+        m_editor->close();
+    m_chips = {line, m_source.channel};
+    m_selection = Selection::None;
+    showChips();
+    read();
+}
+
+void FilterLine::replaceChip(int index, const QString &terms)
+{
+    runSearch(m_chips.replaced(index, terms));
+}
+
+void FilterLine::editChip(int index)
+{
+    const SearchTerm &term = m_chips.terms()[size_t(index)];
+    if (isMaskOn() && isHiddenBy(term, m_source.valueMask())) {
+        const QWidget *button = m_row->buttonOf(index);
+        showChipMenu(index, button->mapToGlobal(button->rect().bottomLeft()));
+        return;
+    }
+
+    // The chip itself would hide all other values.
+    CompletionSource source = m_source;
+    if (m_complete)
+        source.complete = std::bind_front(m_complete, m_chips.replaced(index, {}));
+    auto *editor = new ChipEditor(term, source, this);
+    m_editor = editor;
+    connect(editor, &ChipEditor::replaced, this,
+            [this, index](const QString &terms) { replaceChip(index, terms); });
+    editor->showBelow(m_row->buttonOf(index));
+}
+
+void FilterLine::showChipMenu(int index, const QPoint &position)
+{
+    const SearchTerm &term = m_chips.terms()[size_t(index)];
+    QMenu *menu = newContextMenu(this);
+    connect(this, &FilterLine::searchChanged, menu, &QWidget::close);
+    const bool isHidden = isMaskOn() && isHiddenBy(term, m_source.valueMask());
+    menu->addAction(isHidden ? tr("Edit (hidden while Mask is on)") : tr("Edit…"), this,
+                    [this, index] { editChip(index); })
+        ->setEnabled(!isHidden);
+    if (!term.condition.where.empty()) {
+        menu->addAction(tr("Split into separate conditions"), this,
+                        [this, index] { runSearch(m_chips.separated(index)); });
+    }
+    menu->addAction(tr("Remove"), this, [this, index] { replaceChip(index, {}); });
+    menu->addSeparator();
+    menu->addAction(tr("Copy the search"), this, &FilterLine::copySearch);
+    menu->popup(position);
+}
+
+void FilterLine::showChips()
+{
+    using Look = ChipStrip::Chip::Look;
+    std::vector<ChipStrip::Chip> chips;
+    const bool isValid = parseMessageFilter(m_chips.line(), m_source.channel).isValid();
+    for (const SearchTerm &term : m_chips.terms()) {
+        ChipStrip::Chip chip{shownChip(m_chips, int(chips.size()))};
+        const QString spelling = m_chips.line().mid(term.start, term.length);
+        if (m_selection == Selection::All && !choosesConnector(term))
+            chip.look = Look::Selected;
+        else if (!isValid && !parseMessageFilter(spelling, m_source.channel).isValid())
+            chip.look = Look::Invalid; // The channel has lost its column or connector.
+        chips.push_back(chip);
+    }
+    m_row->setChips(chips);
+    setPlaceholderText(chips.empty() ? tr("Type a value, a field or a patient; Down lists fields")
+                                     : QString());
+    arrange();
+}
+
+void FilterLine::addStatusWidget(QWidget *widget)
+{
+    m_status->addWidget(widget);
+}
+
+void FilterLine::arrange()
+{
+    int status = 0;
+    for (int index = 0; index < m_status->count(); ++index) {
+        if (const QLayoutItem *item = m_status->itemAt(index); !item->isEmpty())
+            status += item->sizeHint().width() + m_status->spacing();
+    }
+
+    // The room for typing and for the count is constant, so that the chips do not jump.
+    const int chipHeight = scaled(20, this);
+    const int margin = (m_rowHeight - chipHeight) / 2;
+    const int right = scaled(clearButtonWidth, this);
+    const QPoint end = m_row->arrange({margin, margin, width() - margin - right, chipHeight},
+                                      scaled(170, this));
+    setFixedHeight(m_rowHeight + end.y());
+    setTextMargins(end.x(), end.y(), status, 0);
+    m_status->setContentsMargins(0, end.y(), right, 0);
+}
+
+void FilterLine::selectSearch()
+{
+    selectAll();
+    setSelection(Selection::All);
+}
+
+void FilterLine::setSelection(Selection selection)
+{
+    if (m_chips.count() > 0 && std::exchange(m_selection, selection) != selection)
+        showChips();
+}
+
+void FilterLine::removeSelectedChips()
+{
+    if (m_selection == Selection::All)
+        setChips(m_chips.only(choosesConnector));
+}
+
+// Returns whether the key has been used up.
+bool FilterLine::takeSelectionKey(QKeyEvent *event)
+{
+    if (event == QKeySequence::SelectAll) {
+        selectSearch();
+        return true;
+    }
+    if (m_selection == Selection::None || isModifierKey(event->key()))
+        return false;
+    if (event == QKeySequence::Copy || event == QKeySequence::Cut)
+        copySearch();
+    if (event == QKeySequence::Copy)
+        return true;
+
+    const bool deletes = event == QKeySequence::Cut || event->key() == Qt::Key_Backspace
+        || event->key() == Qt::Key_Delete;
+    if (deletes)
+        runSearch(m_chips.only(choosesConnector));
+    else if (typesText(*event) || event == QKeySequence::Paste)
+        removeSelectedChips();
+    else
+        setSelection(Selection::None);
+    return deletes;
+}
+
+void FilterLine::copySearch() const
+{
+    const bool isValid = filter().isValid();
+    std::vector<SearchTerm> terms = splitSearch(search(), m_source.channel);
+    for (SearchTerm &term : terms)
+        term = isMaskOn() ? maskedTerm(term, m_source.valueMask()) : term;
+    const QString asTyped = isMaskOn() ? m_source.valueMask()({}, search()) : search();
+    QGuiApplication::clipboard()->setText(isValid ? searchLabel(terms) : asTyped);
+}
+
+void FilterLine::takeBackLastChip()
+{
+    const QString label = searchLabel(m_chips.terms().back());
+    const QString typed = text();
+    setChips(m_chips.replaced(m_chips.count() - 1, {}));
+    setText(typed.isEmpty() ? label : label + u" and "_s + typed);
+    setCursorPosition(int(label.size()));
+    m_isTakenBack = true;
+}
+
+void FilterLine::commit()
+{
+    if (filter().isValid()) {
+        runSearch(m_isTakenBack ? search() : m_chips.withMerged(text()));
+        return;
+    }
+    m_wasRefused = true;
+    m_entered = search();
+    read();
+    Q_EMIT run();
+}
+
+void FilterLine::takeChoice(const CompletionPoint &point, const FilterChoice &choice)
+{
+    setText(completedSearch(text(), point, choice, m_source.channel));
+    if (choice.kind == FilterChoice::Kind::Subject)
+        m_completer->open();
+    else if (filter().isValid()) // A parenthesis may still be open.
+        commit();
+}
+
+void FilterLine::followEdit()
+{
+    removeSelectedChips(); // The text may come from an input method or the mouse.
+    listPastedValues();
+    if (text().isEmpty() && m_chips.line() != m_entered)
+        runSearch(m_chips.line());
 }
 
 // QLineEdit has no hook for pasting, so this recognizes what it has just inserted.
@@ -114,16 +375,27 @@ void FilterLine::listPastedValues()
 
 void FilterLine::read()
 {
-    const MessageFilter filter = this->filter();
-    m_words = filter.words;
-    const QString before = std::exchange(m_problem, filter.problem());
-    setProperty("invalid", !m_problem.isEmpty());
-    setAccessibleDescription(m_problem);
+    const int context = int(m_chips.inContext(text()).size() - text().size());
+    m_words = typedFilter().words;
+    std::erase_if(
+        m_words, [context](const FilterWord &word) { return word.start + word.length <= context; });
+    for (FilterWord &word : m_words) {
+        word.length -= std::max(0, context - word.start);
+        word.start = std::max(0, word.start - context);
+    }
+
+    const QString problem = filter().problem();
+    m_wasRefused = !problem.isEmpty() && (m_wasRefused || text().isEmpty());
+    const QString before = std::exchange(m_problem, m_wasRefused ? problem : QString());
+    setProperty("invalid", m_wasRefused);
+    setAccessibleDescription(m_wasRefused ? m_problem : shownChips(m_chips));
+    m_clear->setVisible(!text().isEmpty() || m_chips.count() > 0);
     style()->polish(this);
     update();
     highlight();
     if (m_problem != before)
         Q_EMIT problemChanged(m_problem);
+    Q_EMIT searchChanged();
 }
 
 void FilterLine::highlight()
@@ -142,7 +414,7 @@ void FilterLine::highlight()
         case FilterWord::Kind::Value: format.setForeground(tokens[Token::CodeString]); break;
         case FilterWord::Kind::Text: format.setForeground(tokens[Token::Text]); break;
         }
-        if (!word.problem.isEmpty()) {
+        if (!word.problem.isEmpty() && m_wasRefused) {
             format.setForeground(tokens[Token::Error]);
             format.setUnderlineStyle(QTextCharFormat::WaveUnderline);
             format.setUnderlineColor(tokens[Token::Error]);
@@ -155,79 +427,50 @@ void FilterLine::highlight()
     QCoreApplication::sendEvent(this, &event);
 }
 
-void FilterLine::complete(Ask ask)
-{
-    const QString before = text().first(cursorPosition());
-    FilterChoices choices = filterChoices(before, m_channel, m_valuesOf);
-    const QString typed = before.sliced(choices.start);
-    const bool isDone = choices.choices.size() == 1
-        && choices.choices.front().text.compare(typed, Qt::CaseInsensitive) == 0;
-    const bool isBlank = typed.isEmpty() && (before.isEmpty() || before.back().isSpace());
-    if (choices.choices.empty() || (ask == Ask::Typed && (isDone || isBlank))) {
-        m_completer->popup()->hide();
-        return;
-    }
-
-    m_completionStart = choices.start;
-    m_choices->clear();
-    int width = 0;
-    for (const FilterChoice &choice : choices.choices) {
-        auto *item = new QStandardItem(choice.text);
-        item->setData(choice.help, helpRole);
-        item->setData(choice.text + QLatin1Char(' ') + choice.help, Qt::AccessibleTextRole);
-        m_choices->appendRow(item);
-        width = std::max(width, fontMetrics().horizontalAdvance(choice.text + choice.help));
-    }
-
-    QRect at = cursorRect();
-    at.setLeft(std::max(0, at.left() - fontMetrics().horizontalAdvance(typed)));
-    at.setBottom(height());
-    at.setWidth(
-        std::min(width + scaled(64, this), std::max(scaled(200, this), this->width() - at.left())));
-    m_completer->complete(at);
-    m_completer->popup()->setCurrentIndex({});
-}
-
-void FilterLine::insertCompletion(const QString &completion)
-{
-    const int caret = cursorPosition();
-    const int start = std::min(m_completionStart, caret);
-    const QString head = text().first(start) + completion;
-    setText(head + text().sliced(caret));
-    setCursorPosition(int(head.size()));
-    const QChar last = completion.isEmpty() ? QChar() : completion.back();
-    if (last == QLatin1Char(':') || last == QLatin1Char('='))
-        complete(Ask::Wanted);
-}
-
 void FilterLine::keyPressEvent(QKeyEvent *event)
 {
-    const bool isOpen = m_completer->popup()->isVisible();
-    const bool isEnter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
-    if (isEnter && isOpen && m_completer->popup()->currentIndex().isValid()) {
-        event->ignore(); // The completer handles Enter.
+    if (!hasFocus() && typesText(*event) && isAncestorOf(focusWidget())) // It comes from a chip.
+        setFocus(Qt::OtherFocusReason);
+    if (takeSelectionKey(event))
         return;
-    }
-    if (isEnter) {
-        m_completer->popup()->hide();
-        if (m_problem.isEmpty())
-            Q_EMIT run();
-        return;
-    }
-    const bool asks = (event->key() == Qt::Key_Space && event->modifiers() == Qt::ControlModifier)
-        || (event->key() == Qt::Key_Down && event->modifiers() == Qt::NoModifier && !isOpen);
-    if (asks) {
-        complete(Ask::Wanted);
-        return;
-    }
-    FilterEdit::keyPressEvent(event);
+
+    const int key = event->key();
+    const bool isAfterChip = m_chips.count() > 0 && cursorPosition() == 0 && !hasSelectedText();
+    if (key == Qt::Key_Return || key == Qt::Key_Enter)
+        commit();
+    else if (key == Qt::Key_Escape && !text().isEmpty())
+        runSearch(m_chips.line());
+    else if (key == Qt::Key_Escape && m_chips.count() > 0)
+        runSearch({});
+    else if (key == Qt::Key_Backspace && isAfterChip)
+        takeBackLastChip();
+    else if (key == Qt::Key_Left && isAfterChip)
+        m_row->focusChip(m_chips.count() - 1);
+    else
+        QLineEdit::keyPressEvent(event);
 }
 
-void FilterLine::changeEvent(QEvent *event)
+void FilterLine::contextMenuEvent(QContextMenuEvent *event)
 {
-    FilterEdit::changeEvent(event);
-    if (event->type() == QEvent::PaletteChange || event->type() == QEvent::FontChange)
+    QMenu *menu = createStandardContextMenu();
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    menu->addSeparator();
+    menu->addAction(tr("Copy the search"), this, &FilterLine::copySearch)
+        ->setEnabled(!search().isEmpty());
+    menu->popup(event->globalPos());
+}
+
+bool FilterLine::event(QEvent *event)
+{
+    const QEvent::Type type = event->type();
+    if (type == QEvent::FocusOut || type == QEvent::MouseButtonPress)
+        setSelection(Selection::None);
+    const bool isHandled = QLineEdit::event(event);
+    if (type == QEvent::Resize)
+        arrange();
+    else if (type == QEvent::PaletteChange || type == QEvent::FontChange)
         highlight();
+    return isHandled;
 }
 
 } // namespace millrace::ui

@@ -2,8 +2,8 @@
 #pragma once
 
 /// \file
-/// Buttons whose menus write terms into a FilterLine, so that the user need not know its syntax.
-/// The line remains the only state, and must outlive the buttons. UI thread only.
+/// A button whose menu writes chips into a FilterLine, so that the user need not know its syntax.
+/// The line remains the only state, and must outlive the button. UI thread only.
 
 class QPushButton;
 
@@ -13,7 +13,5 @@ class FilterLine;
 
 /// Returns a new button that chooses when the messages were received, and names the choice.
 QPushButton *createTimePicker(FilterLine *line);
-/// Returns a new button that chooses their outcome or status.
-QPushButton *createOutcomePicker(FilterLine *line);
 
 } // namespace millrace::ui

@@ -27,7 +27,7 @@ namespace millrace::ui {
 
 SearchBar::SearchBar(const ChannelId &channel, QWidget *parent)
     : QWidget(parent), m_channel(channel), m_line(new FilterLine),
-      m_savedMenu(new QMenu(tr("Saved searches"), this)),
+      m_timePicker(createTimePicker(m_line)), m_savedMenu(new QMenu(tr("Saved searches"), this)),
       m_live(new QAction(tr("Show new messages as they arrive"), this)),
       m_progress(new QProgressBar), m_text(new QLabel), m_warning(new QToolButton),
       m_cancel(new LinkButton(tr("Cancel"))), m_problem(new ColorLabel(Token::Error)),
@@ -63,19 +63,9 @@ SearchBar::SearchBar(const ChannelId &channel, QWidget *parent)
     auto *row = m_row = new QHBoxLayout;
     row->setSpacing(scaled(6, this));
     row->addWidget(m_line, 1);
-    m_pickers = {createTimePicker(m_line), createOutcomePicker(m_line)};
-    for (QPushButton *picker : m_pickers)
-        row->addWidget(picker);
-    auto *status = new QHBoxLayout(m_line);
-    status->setContentsMargins(0, 0, scaled(30, this), 0); // For the button that clears the text.
-    status->setSpacing(scaled(6, this));
-    status->setSizeConstraint(QLayout::SetNoConstraint);
-    status->addStretch();
-    status->addWidget(m_progress);
-    status->addWidget(m_text);
-    status->addWidget(m_warning);
-    status->addWidget(m_cancel);
-    m_line->setMinimumSize(scaled(160, this), m_line->sizeHint().height());
+    row->addWidget(m_timePicker);
+    for (QWidget *part : std::initializer_list<QWidget *>{m_progress, m_text, m_warning, m_cancel})
+        m_line->addStatusWidget(part);
     layout->addLayout(row);
     layout->addWidget(m_problem);
     layout->addWidget(m_saveRow);
@@ -87,8 +77,6 @@ SearchBar::SearchBar(const ChannelId &channel, QWidget *parent)
     const auto followMask = [this] {
         m_savedMenu->menuAction()->setDisabled(isMaskOn());
         m_saveRow->hide();
-        if (std::exchange(m_isRefusing, false)) // The refusal quotes the filter.
-            showProblem(m_line->filter().problem());
     };
     followMask();
     onMaskChanged(this, followMask);
@@ -100,48 +88,28 @@ SearchBar::SearchBar(const ChannelId &channel, QWidget *parent)
     });
     connect(m_live, &QAction::toggled, this, &SearchBar::liveChanged);
     connect(m_line, &FilterLine::problemChanged, this, &SearchBar::showProblem);
-    const auto endRefusal = [this] {
-        if (std::exchange(m_isRefusing, false))
-            showProblem(m_line->filter().problem());
-    };
-    connect(m_line, &FilterLine::textChanged, this, endRefusal);
-    connect(m_line, &FilterLine::run, this, endRefusal);
 }
 
-// The filter needs the room more than the pickers do.
+// The filter needs the room more than the picker does.
 void SearchBar::resizeEvent(QResizeEvent *)
 {
-    for (QPushButton *picker : m_pickers) {
-        picker->setVisible(width() >= scaled(1000, this));
-        picker->menu()->menuAction()->setVisible(picker->isHidden());
-    }
+    m_timePicker->setVisible(width() >= scaled(900, this));
+    m_timePicker->menu()->menuAction()->setVisible(m_timePicker->isHidden());
 }
 
 QSize SearchBar::minimumSizeHint() const
 {
     QSize size = QWidget::minimumSizeHint();
-    for (const QPushButton *picker : m_pickers)
-        size.rwidth() -= picker->isHidden() ? 0 : picker->sizeHint().width() + m_row->spacing();
+    if (!m_timePicker->isHidden())
+        size.rwidth() -= m_timePicker->sizeHint().width() + m_row->spacing();
     return size;
 }
 
 void SearchBar::addToMenu(QMenu *menu) const
 {
-    for (const QPushButton *picker : m_pickers)
-        menu->addMenu(picker->menu());
+    menu->addMenu(m_timePicker->menu());
     menu->addMenu(m_savedMenu);
     menu->addAction(m_live);
-}
-
-void SearchBar::makeRoomForStatus()
-{
-    int room = 0;
-    for (const QWidget *part :
-         std::initializer_list<QWidget *>{m_progress, m_text, m_warning, m_cancel}) {
-        if (!part->isHidden())
-            room += std::min(part->sizeHint().width(), part->maximumWidth()) + scaled(6, this);
-    }
-    m_line->setTextMargins(0, 0, room, 0);
 }
 
 void SearchBar::prependWidget(QWidget *widget)
@@ -203,30 +171,17 @@ void SearchBar::setSearchKey(const SecretKey &key)
 
 void SearchBar::beginSaving()
 {
-    m_name->setText(m_line->text().trimmed());
+    m_name->setText(m_line->shownChips(m_line->chips()));
     m_saveRow->show();
     m_name->selectAll();
     m_name->setFocus(Qt::OtherFocusReason);
 }
 
-// Says why not, until the user edits or runs the filter.
-bool SearchBar::isSavable(const QString &line)
-{
-    const Result<void> quoted = checkQuotedConditions(line);
-    if (!quoted) {
-        showProblem(quoted.error().message);
-        m_isRefusing = true;
-    }
-    return quoted.ok();
-}
-
 void SearchBar::saveNamed()
 {
     const QString name = m_name->text().trimmed();
-    const QString line = m_line->text().trimmed();
-    if (name.isEmpty() || line.isEmpty() || !m_key)
-        return;
-    if (!isSavable(line))
+    const QString line = searchLabel(splitSearch(m_line->search(), m_line->chips().channel()));
+    if (name.isEmpty() || line.isEmpty() || !m_key || !m_line->filter().isValid())
         return;
     saveSearch(*m_key, m_channel, {name, line});
     m_saveRow->hide();
@@ -247,17 +202,15 @@ void SearchBar::fillSaved()
         return;
 
     m_savedMenu->addSeparator();
+    const SearchChips &chips = m_line->chips();
     for (const SavedSearch &search : searches) {
         QAction *use = m_savedMenu->addAction(
             QString(search.name).replace(QLatin1Char('&'), QLatin1String("&&")), this,
-            [this, line = search.line] {
-                m_line->setText(line);
-                if (isSavable(line))
-                    Q_EMIT m_line->run();
-            });
+            [this, line = search.line] { m_line->runSearch(line); });
         use->setToolTip(search.line);
         showAsExclusiveChoice(use);
-        use->setChecked(search.line == m_line->text().trimmed());
+        use->setChecked(searchLabel(splitSearch(search.line, chips.channel()))
+                        == searchLabel(chips.terms()));
     }
 
     m_savedMenu->addSeparator();
@@ -276,7 +229,7 @@ void SearchBar::showProgress(const QString &text, int percent)
     m_progress->setValue(std::max(0, percent));
     m_progress->setVisible(percent >= 0);
     m_cancel->show();
-    makeRoomForStatus();
+    m_line->arrange();
 }
 
 void SearchBar::showResult(const QString &text, const QStringList &warnings)
@@ -290,7 +243,7 @@ void SearchBar::showResult(const QString &text, const QStringList &warnings)
     m_cancel->hide();
     m_text->setText(text);
     m_text->setVisible(!text.isEmpty() && m_problem->isHidden());
-    makeRoomForStatus();
+    m_line->arrange();
 }
 
 void SearchBar::showProblem(const QString &problem)
@@ -300,7 +253,7 @@ void SearchBar::showProblem(const QString &problem)
 
     // The count is that of the last valid filter.
     m_text->setVisible(!m_text->text().isEmpty() && problem.isEmpty());
-    makeRoomForStatus();
+    m_line->arrange();
 }
 
 } // namespace millrace::ui

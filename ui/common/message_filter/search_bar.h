@@ -22,7 +22,7 @@ class FilterLine;
 class LinkButton;
 
 /// The top of the Message Browser: one row with the filter input, which has the count or progress
-/// inside, and its pickers. It runs no queries. Filter syntax errors appear below the input. UI
+/// inside, and the time picker. It runs no queries. Filter syntax errors appear below the input. UI
 /// thread only.
 class SearchBar : public QWidget
 {
@@ -37,8 +37,8 @@ public:
     void appendWidget(QWidget *widget);
     /// Adds a widget that takes its width from the filter, and so moves no button when it appears.
     void insertAfterLine(QWidget *widget);
-    /// Adds what has no place in the row to `menu`: Live, the saved searches, and the pickers while
-    /// the row is too narrow for them.
+    /// Adds what has no place in the row to `menu`: Live, the saved searches, and the time picker
+    /// while the row is too narrow for it.
     void addToMenu(QMenu *menu) const;
     QAction *liveAction() const { return m_live; }
     QSize minimumSizeHint() const override;
@@ -61,17 +61,15 @@ protected:
 
 private:
     QWidget *buildSaveRow();
-    void makeRoomForStatus();
     void fillSaved();
-    bool isSavable(const QString &line);
     void saveNamed();
     void showProblem(const QString &problem);
 
     const ChannelId m_channel;
     std::optional<SecretKey> m_key;
     QHBoxLayout *m_row = nullptr;
-    QList<QPushButton *> m_pickers;
     FilterLine *m_line;
+    QPushButton *m_timePicker;
     QMenu *m_savedMenu;
     QAction *m_live;
     QProgressBar *m_progress;
@@ -79,7 +77,6 @@ private:
     QToolButton *m_warning;
     LinkButton *m_cancel;
     QLabel *m_problem;
-    bool m_isRefusing = false; ///< Whether m_problem is that of isSavable().
     QLineEdit *m_name = nullptr;
     QWidget *m_saveRow; ///< Holds m_name.
 };
