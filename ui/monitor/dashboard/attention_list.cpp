@@ -17,6 +17,7 @@
 #include <QHeaderView>
 #include <QLabel>
 #include <QScopedValueRollback>
+#include <QScrollBar>
 #include <QShortcut>
 #include <QTimer>
 #include <QTreeWidget>
@@ -174,9 +175,7 @@ AttentionList::AttentionList(const ChannelList &channels, ChannelCommands &comma
     m_table->setHeaderLabels(
         {tr("Place"), tr("Reason"), tr("Time"), tr("Messages"), tr("First message"), tr("Action")});
     m_table->setHeaderHidden(true);
-    m_table->header()->setStretchLastSection(false);
     m_table->header()->setMinimumSectionSize(0);
-    m_table->header()->setSectionResizeMode(Why, QHeaderView::Stretch);
     m_table->setRootIsDecorated(false);
     m_table->setUniformRowHeights(true);
     m_table->setAllColumnsShowFocus(true);
@@ -450,7 +449,7 @@ void AttentionList::refresh()
             line->setData(When, TextColorTokenRole, int(Token::Text2));
             line->setData(FirstMessage, TextColorTokenRole, int(Token::Accent));
             line->setData(Action, TextColorTokenRole, int(Token::Accent));
-            for (const int column : {HowMany, FirstMessage, Action})
+            for (const int column : {HowMany, FirstMessage})
                 line->setTextAlignment(column, Qt::AlignRight | Qt::AlignVCenter);
         }
         const Row &shown = m_rows[size_t(row)];
@@ -486,9 +485,20 @@ void AttentionList::fit()
     const int fitting = std::max(2, parentWidget()->height() * 2 / 5 / rowHeight - 1);
     m_table->setFixedHeight(rowHeight * std::min(int(m_rows.size()), fitting) + scaled(2, this));
     m_table->header()->setResizeContentsPrecision(2 * fitting);
-    for (const int column : {What, When, HowMany, FirstMessage, Action})
-        m_table->setColumnWidth(
-            column, std::min(view->sizeHintForColumn(column) + scaled(12, this), width() / 3));
+    const auto wanted = [this, view](int column) {
+        return view->sizeHintForColumn(column) + scaled(12, this);
+    };
+    const bool scrolls = std::ssize(m_rows) > fitting;
+    int room = width() - (scrolls ? m_table->verticalScrollBar()->sizeHint().width() : 0);
+    for (const int column : {What, When, HowMany, FirstMessage, Action}) {
+        const int columnWidth = std::min(wanted(column), width() / 3);
+        m_table->setColumnWidth(column, columnWidth);
+        room -= m_table->isColumnHidden(column) ? 0 : columnWidth;
+    }
+
+    // The links stay near their reasons. They move in steps, because a reason can contain a time.
+    const int step = scaled(80, this);
+    m_table->setColumnWidth(Why, std::clamp(room, 0, (wanted(Why) / step + 1) * step));
 }
 
 void AttentionList::resizeEvent(QResizeEvent *)

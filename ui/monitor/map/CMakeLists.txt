@@ -8,5 +8,6 @@ millrace_add_module(millrace_ui_map AUTOMOC COLD
         millrace_ui_channel_commands
     SOURCES
         map_canvas.cpp
+        map_columns.cpp
         map_view.cpp
 )

@@ -9,6 +9,7 @@
 #include "ui/common/theme/status_chip.h"
 #include "ui/common/widgets/popups.h"
 #include "ui/common/widgets/text.h"
+#include "ui/monitor/map/map_columns.h"
 
 #include <QMenu>
 #include <QMouseEvent>
@@ -60,7 +61,7 @@ MapCanvas::MapCanvas(const ChannelList &channels, ChannelCommands &commands, Rec
 
 void MapCanvas::setMap(site::SiteMap map)
 {
-    m_map = std::move(map);
+    m_map = m_stacked = std::move(map);
     m_countedRoutes.clear();
     for (size_t at = 0; at < m_map.routes.size(); ++at) {
         if (m_map.routes[at].label.isValid())
@@ -88,9 +89,12 @@ void MapCanvas::fitReadably()
         return;
     const double natural = scaled(100, this) / 100.0;
     const int room = width() - verticalScrollBar()->sizeHint().width() - 4;
+    m_map = inColumns(m_stacked, QSizeF(room, height() - 4) / natural);
+    setSceneRect({QPointF(), m_map.size.expandedTo({1, 1})});
     const double fitting = std::min(room / sceneRect().width(),
                                     (height() - 4) / sceneRect().height());
-    setZoom(std::clamp(fitting, 0.7 * natural, natural));
+    setZoom(std::clamp(fitting, leastReadableZoom * natural, natural));
+    viewport()->update();
 }
 
 void MapCanvas::resetZoom()

@@ -87,7 +87,8 @@ private:
     const ChannelList &m_channels;
     ChannelCommands &m_commands;
     const ReceivedCount m_received;
-    site::SiteMap m_map;
+    site::SiteMap m_stacked; ///< As it was set.
+    site::SiteMap m_map; ///< The same, inColumns().
     std::multimap<ChannelId, size_t> m_countedRoutes; ///< Those with a label, as indexes.
     Attention m_attention;
     bool m_isZoomed = false; ///< Until the user zooms, the size follows that of the view.
