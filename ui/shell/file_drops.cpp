@@ -24,6 +24,13 @@ QStringList localFilesOf(const QMimeData &data)
     return files;
 }
 
+Page *pageAround(QObject *part)
+{
+    while (part && !qobject_cast<Page *>(part))
+        part = part->parent();
+    return qobject_cast<Page *>(part);
+}
+
 } // namespace
 
 FileDrops::FileDrops(PageArea *pages) : QObject(pages), m_pages(pages)
@@ -54,7 +61,7 @@ bool FileDrops::eventFilter(QObject *watched, QEvent *event)
     drop->setDropAction(Qt::CopyAction);
     drop->accept();
     if (type == QEvent::Drop)
-        Q_EMIT dropped(files);
+        Q_EMIT dropped(files, pageAround(watched));
     return true;
 }
 

@@ -6,6 +6,7 @@
 
 namespace millrace::ui {
 
+class Page;
 class PageArea;
 
 /// Takes the local files that are dropped anywhere on the windows of a PageArea. Otherwise a text
@@ -19,7 +20,8 @@ public:
     explicit FileDrops(PageArea *pages);
 
 Q_SIGNALS:
-    void dropped(const QStringList &fileNames);
+    /// `page` is the one that they were dropped on, if it or a part of it accepts drops, or null.
+    void dropped(const QStringList &fileNames, millrace::ui::Page *page);
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;

@@ -20,6 +20,7 @@
 #include "ui/common/widgets/tab_order.h"
 #include "ui/common/widgets/text.h"
 #include "ui/editor/problems/problems_panel.h"
+#include "ui/editor/test_peer/test_peer_page.h"
 #include "ui/messages/messages_page.h"
 #include "ui/messaging/as4/as4_example.h"
 #include "ui/monitor/alerts/alerts_page.h"
@@ -326,7 +327,13 @@ void MainWindow::makeCentralWidget()
                             std::bind_front(&WorkspacePane::fillGroupMenu, m_workspace),
                             m_newChannelMenu, std::bind_front(&MainWindow::offerIsolation, this)},
                            m_rows);
-    connect(new FileDrops(m_pages), &FileDrops::dropped, this, &MainWindow::openFiles);
+    connect(new FileDrops(m_pages), &FileDrops::dropped, this,
+            [this](const QStringList &fileNames, Page *page) {
+                if (auto *testPeer = qobject_cast<TestPeerPage *>(page))
+                    testPeer->loadMessage(fileNames);
+                else
+                    openFiles(fileNames);
+            });
     m_unsaved = new UnsavedEdits(m_pages, m_services.deployment, m_previews, m_question, this);
     m_pageRecovery = new PageRecovery(m_pages, m_localFolder, m_services.recoveryKey);
     m_bottom = new BottomPanel(m_rows);

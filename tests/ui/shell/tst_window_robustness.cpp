@@ -11,7 +11,9 @@
 
 #include <QDirIterator>
 #include <QFileDialog>
+#include <QLabel>
 #include <QMimeData>
+#include <QPlainTextEdit>
 #include <QTableView>
 
 namespace tst_window_robustness {
@@ -83,6 +85,22 @@ private Q_SLOTS:
             QVERIFY(!window.page()->isModified());
         }
         QVERIFY(targets > 0);
+    }
+
+    void theTestSenderTakesADroppedFile()
+    {
+        ExampleWindow window;
+        window->navigateTo({PageId::TestPeer});
+        QVERIFY(waitForIdle());
+        auto *content = window.find<QPlainTextEdit>("senderContent");
+        const QString file = window.workspace().file(u"a.hl7"_s, "MSH|^~\\&|A\rPID|1\r");
+        QVERIFY(dropFile(content->viewport(), file) && waitForIdle());
+        QCOMPARE(content->toPlainText(), u"MSH|^~\\&|A\nPID|1\n"_s);
+        QVERIFY(!window.find<SendDialog>("sendDialog"));
+
+        QVERIFY(dropFile(window.page(), window.workspace().file(u"b.hl7"_s, "M\xfcller")));
+        QVERIFY(window.find<QLabel>("senderTotals")->text().contains(u"not text in UTF-8"));
+        QVERIFY(content->toPlainText().startsWith(u"MSH"));
     }
 
     void aChannelCanBeDeletedUnderEachOfItsContextMenus_data()

@@ -18,6 +18,7 @@
 #include <QAction>
 #include <QBoxLayout>
 #include <QComboBox>
+#include <QFile>
 #include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
@@ -28,6 +29,30 @@
 #include <QUrl>
 
 namespace millrace::ui {
+
+namespace {
+
+// The editor holds text and sends it as UTF-8, which would alter any other bytes.
+Result<QString> readMessageText(const QString &fileName)
+{
+    constexpr qint64 maxMegabytes = 4;
+    QFile file(fileName);
+    if (!file.open(QIODevice::ReadOnly))
+        return Error{ErrorCode::Io, file.errorString()};
+    const QByteArray content = file.read((maxMegabytes << 20) + 1);
+    if (content.size() > maxMegabytes << 20) {
+        return Error{
+            ErrorCode::Invalid,
+            SenderPane::tr("It is larger than %1 MB. Use the command line.").arg(maxMegabytes)};
+    }
+    if (!content.isValidUtf8() || content.contains('\0')) {
+        return Error{ErrorCode::Invalid,
+                     SenderPane::tr("It is not text in UTF-8. Use the command line.")};
+    }
+    return QString::fromUtf8(content);
+}
+
+} // namespace
 
 SenderPane::SenderPane(TestPeerService &service, const ChannelList &channels, QWidget *parent)
     : QWidget(parent), m_service(service), m_send(new QAction(icon(u"send"_s), {}, this)),
@@ -134,6 +159,20 @@ void SenderPane::suggestPort(int port)
         return;
     m_address->setText(u"127.0.0.1:%1"_s.arg(port));
     showProtocol();
+}
+
+void SenderPane::loadMessage(const QStringList &fileNames)
+{
+    if (fileNames.size() != 1)
+        return m_totals->setText(tr("Drop one file at a time."));
+    const Result<QString> text = readMessageText(fileNames.first());
+    if (!text)
+        return m_totals->setText(tr("The file was not loaded. %1").arg(text.error().message));
+
+    m_totals->clear();
+    m_content->selectAll(); // Unlike setPlainText(), this can be undone.
+    m_content->insertPlainText(*text);
+    m_content->moveCursor(QTextCursor::Start);
 }
 
 void SenderPane::fillListenerMenu(QMenu *menu, const ChannelList &channels)

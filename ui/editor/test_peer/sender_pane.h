@@ -35,6 +35,8 @@ public:
     QAction *sendAction() const { return m_send; }
     /// Fills in the address of a port on this machine, unless there is an address already.
     void suggestPort(int port);
+    /// Replaces the message by the text of a file, or says why it cannot, as if there are several.
+    void loadMessage(const QStringList &fileNames);
 
 private:
     QLayout *makeCountRow();

@@ -17,22 +17,28 @@ TestPeerPage::TestPeerPage(TestPeerService &service, const ChannelList &channels
     : Page(parent)
 {
     constexpr int defaultSenderPort = 6660; // That of a new TCP Sender.
+    setAcceptDrops(true); // The window passes the files to loadMessage().
     auto *splitter = new QSplitter(this);
-    auto *sender = new SenderPane(service, channels, splitter);
+    m_sender = new SenderPane(service, channels, splitter);
     auto *listener = new ListenerPane(service, splitter);
     const int margin = scaled(8, this);
-    for (const QWidget *pane : std::initializer_list<QWidget *>{sender, listener})
+    for (const QWidget *pane : std::initializer_list<QWidget *>{m_sender, listener})
         pane->layout()->setContentsMargins(margin, margin, margin, margin);
     splitter->setSizes({scaled(1000, this), scaled(1000, this)});
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(splitter);
     connect(listener, &ListenerPane::statusChanged, this, &Page::ongoingChanged);
-    addActions({sender->sendAction(), listener->listenAction()});
-    whenReady(this, channels.findFreePort(defaultSenderPort), [sender, listener](int port) {
-        sender->suggestPort(port);
+    addActions({m_sender->sendAction(), listener->listenAction()});
+    whenReady(this, channels.findFreePort(defaultSenderPort), [this, listener](int port) {
+        m_sender->suggestPort(port);
         listener->suggestPort(port);
     });
+}
+
+void TestPeerPage::loadMessage(const QStringList &fileNames)
+{
+    m_sender->loadMessage(fileNames);
 }
 
 NavigationTarget TestPeerPage::location() const

@@ -10,6 +10,7 @@ class TestPeerService;
 namespace millrace::ui {
 
 class ChannelList;
+class SenderPane;
 
 /// The page "testPeer", with the test sender and the test listener side by side. It stores nothing.
 /// Closing it stops the listener. UI thread only.
@@ -26,6 +27,11 @@ public:
     QString title() const override;
     QString iconName() const override;
     QString helpKeyword() const override;
+    /// See SenderPane::loadMessage().
+    void loadMessage(const QStringList &fileNames);
+
+private:
+    SenderPane *m_sender = nullptr;
 };
 
 } // namespace millrace::ui
