@@ -39,10 +39,11 @@ ContentHeader::ContentHeader(QWidget *parent)
     addButton(m_menu);
     m_menu->setFixedSize(scaled(22, this), scaled(22, this));
     connect(m_menu->menu(), &QMenu::aboutToShow, this, &ContentHeader::fillMenu);
-    for (const QString &name :
-         {tr("Text"), tr("Tree"), tr("Hex"),
-          tr("Show as a table: observations, HTTP headers, FHIR problems or DICOM tags")})
+    for (const QString &name : {tr("Text"), tr("Tree"), tr("Hex"), tr("Table")})
         m_views->addAction(name)->setCheckable(true);
+    m_views->actions().last()->setToolTip(
+        tr("Observations, HTTP headers, FHIR problems or DICOM tags"));
+    m_menu->menu()->setToolTipsVisible(true);
 }
 
 void ContentHeader::setChannel(const ChannelConfig &channel)

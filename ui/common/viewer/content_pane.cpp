@@ -292,6 +292,8 @@ void ContentPane::showContent(const StageContent &stage, std::optional<SentPrope
     if (stage.earlier && !stage.isEarlierContradicted && (!hasPayload || sent->isPayloadSent)
         && stage.earlier->data == (hasPayload ? m_payload->data : data))
         sameness = m_stage.type == ContentType::Sent ? tr("same as Encoded") : tr("same as Raw");
+    else if (stage.sameAs)
+        sameness = tr("same as %1").arg(contentLabel(*stage.sameAs));
     // A File Writer's template often adds only a line break.
     m_repeatsEncoded = m_stage.type == ContentType::Sent && stage.earlier
         && !stage.isEarlierContradicted

@@ -43,6 +43,11 @@ ContentType earlierType(ContentType type)
     return type == ContentType::Sent ? ContentType::Encoded : ContentType::Raw;
 }
 
+bool isMadeByTransformer(ContentType type)
+{
+    return type == ContentType::Transformed || type == ContentType::Encoded;
+}
+
 QString typeOfMessage(const Message &message)
 {
     const ConnectorMessage *source = findConnector(message, sourceMetaDataId);
@@ -263,6 +268,8 @@ void MessagePanes::keyPressEvent(QKeyEvent *event)
 {
     if (event->key() == Qt::Key_Escape && isPaneMaximized())
         m_maximize->setChecked(false);
+    else if (event->key() == Qt::Key_Escape && m_links->hasChosenField())
+        m_links->forgetChosenField();
     else
         QWidget::keyPressEvent(event);
 }
@@ -370,7 +377,8 @@ void MessagePanes::connectTools()
     connect(m_findBar, &PaneFindBar::textChanged, this, &MessagePanes::updateSearch);
     connect(m_findBar, &PaneFindBar::closed, this, [this] {
         pane(m_active)->focusContent();
-        setSearch({});
+        m_filterSearch = {};
+        updateSearch();
     });
 
     connect(m_details, &MessageDetails::pageChanged, this, &MessagePanes::updateTree);
@@ -446,6 +454,7 @@ void MessagePanes::setMessage(Message message)
         applyChannel(channel);
     }
     m_message = std::move(message);
+    m_links->setKindOfMessage(m_message->channelId, typeOfMessage(*m_message));
     m_path->setMessage(&*m_message, m_channel.name);
     updateMask();
     Q_EMIT messageChanged();
@@ -551,6 +560,12 @@ void MessagePanes::fillPane(ContentPane *pane)
         const std::optional<Content> shown = stageContent(*m_message, m_channel, other).content;
         stage.isEarlierContradicted = shown && shown->data != stage.earlier->data;
     }
+    if (stage.content && isMadeByTransformer(pane->stage().type)) {
+        const StageKey before = this->pane(paneOf(pane->stage().type) - 1)->stage();
+        const std::optional<Content> shown = stageContent(*m_message, m_channel, before).content;
+        if (shown && shown->data == stage.content->data)
+            stage.sameAs = before.type;
+    }
 
     // Several stages are missing for the same rule, which only one of them names.
     const bool isOfSource = pane->stage().connector == sourceMetaDataId;
@@ -631,10 +646,10 @@ void MessagePanes::follow(MetaDataId destination)
     for (const StageKey stage : stagesFor(destination)) {
         ContentPane *place = pane(paneOf(stage.type));
         if (place->stage() == stage) {
-            const int earlier = paneOf(earlierType(stage.type));
-            const bool isCompared = stage.type == ContentType::Encoded
+            // Its title may say that it is the same as an earlier pane.
+            const bool isCompared = isMadeByTransformer(stage.type)
                 || stage.type == ContentType::Sent;
-            if (isCompared && pane(earlier)->stage() != before[size_t(earlier - 1)])
+            if (isCompared && stages() != before)
                 fillPane(place);
             continue;
         }
@@ -789,6 +804,7 @@ QString MessagePanes::statusText() const
 void MessagePanes::setSearch(const ContentSearch &search)
 {
     m_filterSearch = search;
+    m_links->forgetChosenField();
     updateSearch();
 }
 

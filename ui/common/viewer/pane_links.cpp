@@ -335,6 +335,27 @@ void PaneLinks::selectAtCaret(size_t index)
     m_panes.details()->changes()->startReplay();
 }
 
+bool PaneLinks::hasChosenField() const
+{
+    return m_selection && m_selection->cause != Selection::Cause::Opening;
+}
+
+void PaneLinks::forgetChosenField()
+{
+    if (!hasChosenField())
+        return;
+    m_selection.reset();
+    m_panes.details()->changes()->markRow(-1);
+    updateMarks();
+}
+
+void PaneLinks::setKindOfMessage(const ChannelId &channel, const QString &type)
+{
+    const std::pair kind(channel, type);
+    if (std::exchange(m_kindOfMessage, kind) != kind)
+        m_selection.reset();
+}
+
 void PaneLinks::selectChange(const ChangedField &change)
 {
     m_isOpening = false;

@@ -30,6 +30,11 @@ public:
     void updateMarks();
     /// Selects the field at the caret of a pane. Panes count from 0.
     void selectAtCaret(size_t pane);
+    /// Returns whether the user has selected a field. It stays selected in the next message.
+    bool hasChosenField() const;
+    void forgetChosenField();
+    /// Says what the next message is. One of another channel or type opens without that field.
+    void setKindOfMessage(const ChannelId &channel, const QString &type);
 
     /// These are described at MessagePanes.
     QString fieldText() const;
@@ -83,6 +88,7 @@ private:
     std::shared_ptr<const PaneComparison> m_compared; ///< Null while it is being made.
     mutable std::map<size_t, std::shared_ptr<const EqualValues>> m_equalValues; ///< By pane.
     std::optional<Selection> m_selection;
+    std::pair<ChannelId, QString> m_kindOfMessage;
     PanePart m_noted; ///< What a response or a filter names.
     bool m_isOpening = true; ///< Until the user scrolls or selects.
     bool m_isLevel = false; ///< Whether Raw and Sent have corresponding lines level.

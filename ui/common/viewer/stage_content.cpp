@@ -119,12 +119,23 @@ bool mayPredate(const StorageSettings &settings, const ChannelConfig &channel,
         || (type == ContentType::ProcessedRaw && !hasTransformed && settings.stores(type, true));
 }
 
+// Returns whether `connector` has made a stage after `type`, so that no error stopped it there.
+bool hasGoneBeyond(const ConnectorMessage &connector, ContentType type)
+{
+    const std::array stages{ContentType::ProcessedRaw, ContentType::Transformed,
+                            ContentType::Encoded, ContentType::Sent};
+    return std::ranges::any_of(
+        std::ranges::find(stages, type), stages.end(),
+        [&connector](ContentType later) { return contentOf(connector, later).has_value(); });
+}
+
 QString notMadeReason(const Message &message, const ConnectorMessage &connector,
                       const ConnectorConfig *config, ContentType type)
 {
     const bool isSource = connector.isSource();
     const bool processedBefore = !connector.processingError.isEmpty() && !comesAfterSending(type);
-    if (processedBefore && connector.status == MessageStatus::Error)
+    if (processedBefore && connector.status == MessageStatus::Error
+        && !hasGoneBeyond(connector, type))
         return StageContentTr::tr("Not available because of an earlier error. %1")
             .arg(firstLine(connector.processingError));
     if (connector.status == MessageStatus::Filtered && type != ContentType::Raw
@@ -144,6 +155,10 @@ QString notMadeReason(const Message &message, const ConnectorMessage &connector,
         && !config->filter.hasEnabledRule())
         return StageContentTr::tr("Nothing to transform: %1 has no filter rules or transformer "
                                   "steps, so Raw went straight to Encoded.")
+            .arg(connectorLabel(connector.metaDataId, connector.connectorName));
+    if (type == ContentType::Transformed && connector.encoded)
+        return StageContentTr::tr("When this message passed, %1 had no filter rules or transformer "
+                                  "steps, or the channel did not store this stage.")
             .arg(connectorLabel(connector.metaDataId, connector.connectorName));
     if (connector.status == MessageStatus::Queued && connector.sendAttempts == 0)
         return StageContentTr::tr("Not sent yet: the message is in the queue.");

@@ -43,6 +43,7 @@ struct StageContent
     /// The message as it was before: the source's Raw for Encoded, and Encoded for Sent.
     std::optional<Content> earlier = {};
     bool isEarlierContradicted = false; ///< Whether a pane shows other content under that name.
+    std::optional<ContentType> sameAs = {}; ///< The stage in the pane before, if that is equal.
     Timestamp time = 0; ///< When the source's Raw was received, or Sent was last sent. Otherwise 0.
 
     /// Returns `reason` without patient data. `mask` may be null.

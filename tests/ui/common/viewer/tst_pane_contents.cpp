@@ -75,6 +75,22 @@ void tst_PaneContents::sameFieldInEveryPane()
     // The field stays chosen for the next message.
     m_panes->setMessage(message());
     QVERIFY(m_panes->pane(1)->text()->hasMark());
+
+    // Escape, a new search and a message of another type each end that.
+    Message other = message();
+    other.connectorMessages[0].connectorMap.insert(u"mirth_type"_s, u"ORU-R01"_s);
+    const std::array<std::function<void()>, 3> endings{
+        [&] { QTest::keyClick(text, Qt::Key_Escape); }, [&] { m_panes->setSearch({}); },
+        [&] { m_panes->setMessage(other); }};
+    for (const auto &end : endings) {
+        for (const QString &value : {u"GIVEN"_s, u"000123"_s}) {
+            const auto at = int(text->toPlainText().indexOf(value));
+            text->showRange(at, at);
+        }
+        QCOMPARE(m_panes->fieldText(), u"PID-3.1"_s);
+        end();
+        QVERIFY(m_panes->fieldText() != u"PID-3.1");
+    }
 }
 
 void tst_PaneContents::missingField()

@@ -259,6 +259,41 @@ private Q_SLOTS:
         QCOMPARE(by(), u"Preprocessor; Template"_s);
     }
 
+    void eachStageSaysThatItEqualsTheOneBefore()
+    {
+        const auto title = [this](int pane) {
+            return m_panes->pane(pane)->findChild<QLabel *>(u"contentType"_s)->text();
+        };
+        const Content before{R"({"id":1})", u"JSON"_s};
+        const Content after{R"({"id":2})", u"JSON"_s};
+        Message stored = changed(before, after);
+        stored.connectorMessages[0].transformed = after;
+        m_panes->setMessage(stored);
+        keepScreen(*m_panes, u"panes-same"_s);
+        QVERIFY(!title(2).contains(u"same as"));
+        QVERIFY2(title(3).startsWith(u"same as Transformed"), qPrintable(title(3)));
+
+        stored.connectorMessages[0].transformed = before;
+        m_panes->setMessage(stored);
+        QVERIFY2(title(2).startsWith(u"same as Raw"), qPrintable(title(2)));
+        QVERIFY(!title(3).contains(u"same as"));
+    }
+
+    void aRefusalDoesNotExplainAnEarlierStage()
+    {
+        Message stored = message();
+        ConnectorMessage &refused = stored.connectorMessages[2];
+        refused.status = MessageStatus::Error;
+        refused.processingError = u"NACK sent from receiver"_s;
+        refused.transformed.reset();
+        ChannelConfig config = channel();
+        for (ConnectorConfig &destination : config.destinations)
+            destination.transformer.steps.emplace_back().enabled = true;
+        const QString reason =
+            stageContent(stored, config, {refused.metaDataId, ContentType::Transformed}).reason;
+        QVERIFY2(reason.startsWith(u"When this message passed"), qPrintable(reason));
+    }
+
     void sameAsEncodedOnlyIfTrue()
     {
         const auto saysSame = [this] {
