@@ -64,7 +64,7 @@ public:
             const ConnectorMessage *row = connectorAt(repaired->message, id);
             if (row && row->sent)
                 findings.insert(compareAt(stored, *repaired, *row, fields));
-            else if (std::ranges::count(decision->second.followers, id) == 0)
+            else if (isMeantFor(id, stored.message, decision->second))
                 findings.insert(Finding::WithoutContent);
         }
         ++countOf(*findings.begin());
@@ -85,6 +85,15 @@ public:
 
 private:
     enum class Finding { Unknown, WithoutContent, Changed, Added, Same }; // In order of precedence.
+
+    // A copy also runs for the destinations that had filtered the original, or never got it.
+    bool isMeantFor(MetaDataId id, const Message &stored, const ReprocessDecision &decision) const
+    {
+        if (m_planner.isRepair())
+            return std::ranges::count(decision.followers, id) == 0;
+        const ConnectorMessage *was = connectorAt(stored, id);
+        return decision.destinations.size() == 1 || (was && was->status != MessageStatus::Filtered);
+    }
 
     qint64 &countOf(Finding finding)
     {

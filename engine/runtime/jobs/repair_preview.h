@@ -10,8 +10,8 @@ namespace millrace {
 class ReprocessPlanner;
 class PreviewRunner;
 
-/// Runs as many of the failed messages `ids` through a preview as it can in `time`, and compares
-/// the results with their stored content. `planner` must be for ReprocessWay::ProcessAgain.
+/// Runs as many of the messages `ids` through a preview as it can in `time`, and compares the
+/// results with their stored content. `planner` must be for a resend or ReprocessWay::ProcessAgain.
 ///
 /// The result only informs the user, so a channel that cannot be previewed is no error. Blocks.
 /// Fails with Stopped if `control` is stopped, with the reader's error, or if the deployed code

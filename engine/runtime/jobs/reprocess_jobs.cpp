@@ -409,13 +409,14 @@ Result<std::vector<ReprocessPlan>> ReprocessJobs::plan(const std::vector<Reproce
 
     constexpr std::chrono::milliseconds timeForPreviews{2000};
     const auto previews = std::ranges::count_if(
-        selections, [](const ReprocessSelection &each) { return !each.repaired.empty(); });
+        selections, [](const ReprocessSelection &each) { return !each.previewed.empty(); });
     for (size_t at = 0; at < requests.size(); ++at) {
         ReprocessSelection &selection = selections[at];
         RETURN_IF_ERROR(checkForAddedRecords(requests[at], *reader, selection));
-        if (requests[at].preview == ReprocessRequest::Preview::Run && !selection.repaired.empty()) {
+        if (requests[at].preview == ReprocessRequest::Preview::Run
+            && !selection.previewed.empty()) {
             ASSIGN_OR_RETURN(selection.plan.preview,
-                             preview(requests[at], selection.repaired, timeForPreviews / previews,
+                             preview(requests[at], selection.previewed, timeForPreviews / previews,
                                      *reader, control));
         }
     }

@@ -71,6 +71,7 @@ public:
 
     const ChannelConfig &channel() const { return m_channel; }
     const StoredContentCheck &check() const { return m_check; }
+    bool isRepair() const { return m_request.isRepair(); }
     /// Returns the ReprocessPlan::version.
     QString version() const;
     /// Returns the enabled destinations that the request names.

@@ -227,7 +227,10 @@ void addMessage(MessageId id, const ReprocessRequest &request, const ReprocessPl
     if (request.recipients == ReprocessRequest::Recipients::Edited)
         plan.skippedWithValues = step->skippedWithValues;
     if (request.isRepair() && step->decision.isChosen() && !step->decision.fromRaw.empty())
-        selection.repaired.push_back(step->messageId);
+        selection.previewed.push_back(step->messageId);
+    if (request.recipients == ReprocessRequest::Recipients::All
+        && step->decision.skip == ReprocessDecision::Skip::No)
+        selection.previewed.push_back(step->messageId);
     if (step->decision.skip == ReprocessDecision::Skip::No) {
         selection.items.push_back({step->messageId, step->original, step->decision.destinations, 0,
                                    step->originalReceived, step->firstId});

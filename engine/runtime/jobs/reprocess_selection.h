@@ -37,8 +37,9 @@ struct ReprocessSelection
     std::vector<ReprocessItem> items = {};
     qint64 leftOut = 0;
     QStringList destinationNames = {}; ///< Of all items.
-    /// The messages of a repair that ReprocessWay::ProcessAgain would run, whichever way is chosen.
-    std::vector<MessageId> repaired = {};
+    /// The messages that a resend copies, or those of a repair that ReprocessWay::ProcessAgain
+    /// would run, whichever way is chosen.
+    std::vector<MessageId> previewed = {};
 };
 
 /// Returns `requests`, extended to the channels in which the selected messages have failed later on

@@ -11,6 +11,7 @@
 #include "ui/messages/message_list_model.h"
 #include "ui/messages/message_table_view.h"
 #include "ui/messages/messages_page.h"
+#include "ui/messages/reprocess/reprocess_form.h"
 
 #include <QAbstractButton>
 #include <QClipboard>
@@ -199,6 +200,42 @@ private Q_SLOTS:
         QCOMPARE(find<QPushButton>("searchScope")->text(), u"Other › To Missing"_s);
         QCOMPARE(model()->rowCount(), 1);
         QCOMPARE(cell(Column::Outcome), u"Failed"_s);
+    }
+
+    void allChannelsOffersTheDestinationsOfTheOnlyOneThatMatches()
+    {
+        deploy({"Hub", {"Missing", "none"}});
+        deploy({"Other"});
+        send(m_hub, 3);
+        send(u"Other"_s, 2);
+        QVERIFY(open({}, u"\"text\""_s) && trigger("reprocess"));
+        QVERIFY(!find<QPushButton>("reprocessTo")->isEnabled());
+        QVERIFY(find<QLabel>("whyNoDestinations")->isVisible());
+        keepScreen(*browser()->window(), u"receiver-several-channels"_s);
+        browser()->messageActions()->form()->dismiss();
+
+        QVERIFY(open({}, u"outcome:failed"_s) && trigger("reprocess"));
+        QVERIFY(!find<QLabel>("whyNoDestinations")->isVisible());
+        QVERIFY(trigger("group-delivered") && trigger("destination1"));
+        QCOMPARE(find<QPushButton>("reprocessTo")->text(), u"To none"_s);
+        QCOMPARE(find<QLabel>("copyPreview")->text(), u"Preview of all 3: the same content"_s);
+        QVERIFY(start());
+        QCOMPARE(statuses(m_hub, 4), u"S"_s);
+    }
+
+    void theFormFollowsWhatIsResolvedElsewhere()
+    {
+        deploy({"Hub", {"Missing"}});
+        send(m_hub, 3);
+        QVERIFY(open(m_hub, u"outcome:failed"_s) && trigger("reprocess"));
+        QCOMPARE(find<QLabel>("count-not-sent")->text(), u"3"_s);
+
+        ResolveRequest request{.messages = {{}, std::vector<MessageId>{1}}, .note = u"Faxed"_s};
+        request.messages.query.channelId = m_hub;
+        need(await(engine().messages().resolve(request)));
+        Q_EMIT engine().messages().messagesChanged({m_hub});
+        QVERIFY(waitForIdle());
+        QCOMPARE(find<QLabel>("count-not-sent")->text(), u"2"_s);
     }
 
     void anUnreachedDestinationStaysOpenAndIsOffered()

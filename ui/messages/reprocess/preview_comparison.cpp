@@ -92,7 +92,7 @@ void PreviewComparison::showExample(const Example &example, const Message &store
     previewed.connectorMessages = {stored.connectorMessages.front(), row};
 
     const std::array messages{withLatestContent(stored, stage.connector), previewed};
-    const std::array titles{tr("Stored content"), tr("Preview of Process again")};
+    const std::array titles{tr("Stored content"), tr("Preview of the new run")};
     for (const size_t side : {0u, 1u}) {
         StageContent content = stageContent(messages[side], example.channel, stage);
         content.filteredBy.clear(); // The reason names the rules, but there are no links here.

@@ -4,6 +4,7 @@
 #include "engine/api/message_service.h"
 #include "engine/base/when_ready.h"
 #include "engine/model/matching/list_columns.h"
+#include "ui/common/core/message_text.h"
 #include "ui/common/theme/fonts.h"
 #include "ui/common/viewer/stage_content.h"
 #include "ui/common/widgets/drop_down_button.h"
@@ -20,6 +21,7 @@
 
 #include <QBoxLayout>
 #include <QCheckBox>
+#include <QElapsedTimer>
 #include <QFormLayout>
 #include <QKeyEvent>
 #include <QLabel>
@@ -46,6 +48,20 @@ protected:
             QMenu::mouseReleaseEvent(event);
     }
 };
+
+constexpr int leastPlanPauseMillis = 500;
+
+std::vector<ReprocessPlan> repairsAmong(std::vector<ReprocessPlan> plans)
+{
+    std::erase_if(plans, std::not_fn(&ReprocessPlan::isRepair));
+    return plans;
+}
+
+auto numbersOfPlan(const ReprocessPlan &plan)
+{
+    return std::tie(plan.channelId, plan.messages, plan.sends, plan.resolved, plan.delivered,
+                    plan.notChosen, plan.waiting.count, plan.possiblyReplaced.count);
+}
 
 } // namespace
 
@@ -79,7 +95,9 @@ ReprocessForm::ReprocessForm(MessageService &service, const JobScope &scope, QWi
     connect(m_ways, &ReprocessWays::wayChanged, this, &ReprocessForm::planKeepingPreview);
     connect(m_ways, &ReprocessWays::followersChanged, this, &ReprocessForm::plan);
     connect(m_ways, &ReprocessWays::comparisonRequested, this,
-            [this] { Q_EMIT comparisonRequested(m_plans); });
+            [this] { Q_EMIT comparisonRequested(repairsAmong(m_plans)); });
+    connect(m_groups, &ReprocessGroups::comparisonRequested, this,
+            &ReprocessForm::comparisonRequested);
     connect(m_questions, &CopyQuestions::changed, this, &ReprocessForm::plan);
     connect(m_questions, &CopyQuestions::filterRequested, this, &ReprocessForm::filterRequested);
     onMaskChanged(this, [this] {
@@ -99,6 +117,17 @@ ReprocessForm::ReprocessForm(MessageService &service, const JobScope &scope, QWi
             [this] { submit(ReprocessRequest::Extent::AllMessages); });
     connect(m_startFirst, &QPushButton::clicked, this,
             [this] { submit(ReprocessRequest::Extent::FirstMessage); });
+
+    m_refreshPause.setSingleShot(true);
+    m_refreshPause.setInterval(leastPlanPauseMillis);
+    connect(&m_refreshPause, &QTimer::timeout, this, &ReprocessForm::refreshPlans);
+    connect(&service, &MessageService::messagesChanged, this, [this](const QStringList &channels) {
+        const auto isPlanned = [this](const ChannelId &id) {
+            return m_scope.covers(id) || versionsOf(m_plans).contains(id);
+        };
+        if (isVisible() && !m_refreshPause.isActive() && std::ranges::any_of(channels, isPlanned))
+            m_refreshPause.start();
+    });
     scopeChanged();
 }
 
@@ -141,6 +170,10 @@ QLayout *ReprocessForm::createScopeRows()
     rows->setVerticalSpacing(scaled(6, this));
     rows->addRow(tr("Messages"), m_extent);
     rows->addRow(tr("To"), m_to);
+    m_whyNoChoice = createPlanLabel(u"whyNoDestinations"_s, Token::Text2);
+    m_whyNoChoice->setText(
+        tr("The messages are in several channels. To choose destinations, search one channel."));
+    rows->addRow(m_whyNoChoice);
     rows->setLayout(rows->rowCount(), QFormLayout::FieldRole, forOneMessage);
     rows->labelForField(m_extent)->setForegroundRole(QPalette::PlaceholderText);
     rows->labelForField(m_to)->setForegroundRole(QPalette::PlaceholderText);
@@ -256,8 +289,29 @@ void ReprocessForm::reopen()
 // What the user has decided for some messages need not be right for others.
 void ReprocessForm::scopeChanged()
 {
-    const std::vector<MessageSelection> before = std::exchange(m_selections,
-                                                               m_scope.seenSelections(extent()));
+    takeSelections(m_scope.seenSelections(extent()));
+    m_severalPeople->check(m_scope, m_selections);
+
+    const bool isSelection = extent() == JobScope::Extent::Selected;
+    m_whyNoChoice->setVisible(isSelection && m_selections.size() > 1);
+    m_latestNarrowing.discard();
+    if (!isSelection && m_selections.size() > 1)
+        narrowToOneChannel(0, {}, {});
+
+    m_overwrites->setChecked(false);
+    m_groups->resetChoices(onlyMessage() > 0 && m_scope.isSelectionOnlyWaiting
+                               ? ReprocessRequest::Waiting::Include
+                               : ReprocessRequest::Waiting::LeaveOut,
+                           namesMessages() ? ReprocessRequest::TakenOut::Include
+                                           : ReprocessRequest::TakenOut::LeaveOut);
+    m_ways->forgetChoice();
+    m_changeNotice.clear();
+    plan();
+}
+
+void ReprocessForm::takeSelections(std::vector<MessageSelection> selections)
+{
+    const auto before = std::exchange(m_selections, std::move(selections));
     const auto channelOf = [](const MessageSelection &each) { return each.query.channelId; };
     if (!std::ranges::equal(before, m_selections, {}, channelOf, channelOf)) {
         m_destinations = m_selections.size() == 1
@@ -266,20 +320,39 @@ void ReprocessForm::scopeChanged()
         fillDestinations();
     }
 
-    m_severalPeople->check(m_scope, m_selections);
-
     const bool isOne = onlyMessage() > 0;
     m_edits->setVisible(isOne);
     m_takeOut->setVisible(isOne && m_scope.isSelectionOnlyWaiting);
-    m_overwrites->setChecked(false);
-    m_groups->resetChoices(isOne && m_scope.isSelectionOnlyWaiting
-                               ? ReprocessRequest::Waiting::Include
-                               : ReprocessRequest::Waiting::LeaveOut,
-                           namesMessages() ? ReprocessRequest::TakenOut::Include
-                                           : ReprocessRequest::TakenOut::LeaveOut);
-    m_ways->forgetChoice();
-    m_changeNotice.clear();
-    plan();
+}
+
+// The list cannot tell, because it may have loaded only the newest matches.
+void ReprocessForm::narrowToOneChannel(size_t at, std::optional<MessageId> before,
+                                       std::optional<size_t> matching)
+{
+    if (at == m_selections.size()) {
+        if (!matching)
+            return;
+        takeSelections({m_selections[*matching]});
+        return plan();
+    }
+
+    MessageQuery query = m_selections[at].query;
+    query.before = before ? before : query.before;
+    query.limit = 1;
+    query.maxMillis = 200;
+    const auto goOn = [this, at, matching](const Result<MessagePage> &page) {
+        if (!page)
+            return; // The plan reports the error.
+        if (page->messages.empty() && page->stoppedAt > 0)
+            narrowToOneChannel(at, page->stoppedAt, matching);
+        else if (page->messages.empty())
+            narrowToOneChannel(at + 1, {}, matching);
+        else if (!matching)
+            narrowToOneChannel(at + 1, {}, at);
+        else
+            m_whyNoChoice->show();
+    };
+    whenReady(this, m_service.findMessages(query), m_latestNarrowing.start().guard(goOn));
 }
 
 void ReprocessForm::fillDestinations()
@@ -352,6 +425,8 @@ void ReprocessForm::showDestinations()
         const ReprocessPlan &plan = m_plans.front();
         if (plan.messages == 0 && m_destinations)
             return std::ranges::count(*m_destinations, id) > 0;
+        if (omitsAllFailures() && !m_questions->sendsBatch())
+            return m_failedAt.contains(id); // It goes there once their results are checked.
         return m_questions->sendsBatch() || plan.sends.contains(id)
             || plan.filteredBefore.contains(id);
     };
@@ -400,6 +475,10 @@ void ReprocessForm::loadOriginal()
         if (!source || !source->raw)
             return m_summary->setText(tr("The raw content of this message is not stored."));
 
+        for (const ConnectorMessage &row : message->connectorMessages) {
+            if (row.status == MessageStatus::Error && !row.resolvedBy)
+                m_failedAt.insert(row.metaDataId);
+        }
         m_editor = new CopyEditor(message->messageId, *source);
         m_editorCover = coveredWhileMasked(m_editor);
         m_body->insertWidget(m_body->indexOf(m_groups), m_editorCover, 1);
@@ -509,6 +588,7 @@ void ReprocessForm::cancelPlanning()
     m_latestPlan.discard();
     m_previewing.cancel();
     m_latestPreview.discard();
+    m_refreshing.cancel();
 }
 
 void ReprocessForm::plan()
@@ -521,6 +601,7 @@ void ReprocessForm::plan()
     }
     m_previews.reset();
     m_ways->setPreviewNotice(tr("Previewing…"));
+    m_groups->setPreviewNotice(tr("Previewing…"));
     Q_EMIT previewDiscarded();
     planKeepingPreview();
 }
@@ -548,46 +629,76 @@ void ReprocessForm::requestPlans(const std::function<void()> &arrived)
         return loadOriginal();
 
     m_planning = m_service.planReprocess(requests());
-    whenReady(
-        this, m_planning,
-        [this, arrived,
-         ticket = m_latestPlan.current()](const Result<std::vector<ReprocessPlan>> &plans) {
-            if (ticket.isStale())
-                return;
-            if (!plans)
-                return m_summary->setText(plans.error().message);
-            const ChannelVersions before = versionsOf(std::exchange(m_plans, *plans));
-            for (const auto &[id, version] : versionsOf(m_plans)) {
-                if (before.contains(id) && before.at(id) != version) {
-                    m_changeNotice = tr("“%1” or a value that it can use has changed, so this form "
-                                        "has been updated.")
-                                         .arg(m_scope.channel(id).config.name);
-                }
-            }
-            addPreviewsToPlans();
-            showPlans();
-            if (!m_previews && !isEditing() && !m_ways->isHidden())
-                requestPreview();
-            arrived();
-        });
+    whenReady(this, m_planning,
+              [this, arrived,
+               ticket = m_latestPlan.current()](const Result<std::vector<ReprocessPlan>> &plans) {
+                  if (ticket.isStale())
+                      return;
+                  if (!plans)
+                      return m_summary->setText(plans.error().message);
+                  takePlans(*plans);
+                  arrived();
+              });
+}
+
+void ReprocessForm::takePlans(const std::vector<ReprocessPlan> &plans)
+{
+    const ChannelVersions before = versionsOf(std::exchange(m_plans, plans));
+    for (const auto &[id, version] : versionsOf(m_plans)) {
+        if (before.contains(id) && before.at(id) != version) {
+            m_changeNotice =
+                tr("“%1” or a value that it can use has changed, so this form has been updated.")
+                    .arg(m_scope.channel(id).config.name);
+        }
+    }
+    addPreviewsToPlans();
+    showPlans();
+    if (!m_previews && !isEditing() && (!m_ways->isHidden() || m_groups->includesCopies()))
+        requestPreview();
+}
+
+void ReprocessForm::refreshPlans()
+{
+    // A copy can be a duplicate, so ifStillAsSubmitted() must compare with what the user has read.
+    if (!isVisible() || isEditing() || m_groups->includesCopies())
+        return;
+    if (!m_planning.isFinished() || !m_refreshing.isFinished())
+        return m_refreshPause.start();
+
+    QElapsedTimer clock;
+    clock.start();
+    m_refreshing = m_service.planReprocess(requests());
+    const auto show = [this, clock, ticket = m_latestPlan.current()](
+                          const Result<std::vector<ReprocessPlan>> &plans) {
+        // In a busy channel, this takes at most a tenth of the time.
+        m_refreshPause.setInterval(std::max(leastPlanPauseMillis, 10 * int(clock.elapsed())));
+        if (ticket.isStale() || !plans
+            || std::ranges::equal(*plans, m_plans, {}, numbersOfPlan, numbersOfPlan))
+            return;
+        if (m_previewing.isFinished())
+            m_previews.reset();
+        takePlans(*plans);
+    };
+    whenReady(this, m_refreshing, show);
 }
 
 // A preview takes a while, and chooses nothing. So it follows the plan, and holds nothing up.
 void ReprocessForm::requestPreview()
 {
     m_previews.emplace();
-    std::vector<ReprocessRequest> repairs = requests();
-    std::erase_if(repairs, std::not_fn(&ReprocessRequest::isRepair));
-    for (ReprocessRequest &request : repairs)
+    std::vector<ReprocessRequest> all = requests();
+    for (ReprocessRequest &request : all)
         request.preview = ReprocessRequest::Preview::Run;
 
-    m_previewing = m_service.planReprocess(repairs);
+    m_previewing = m_service.planReprocess(all);
     const auto show = [this](const Result<std::vector<ReprocessPlan>> &plans) {
-        m_ways->setPreviewNotice(plans ? QString()
-                                       : tr("There is no preview: %1").arg(plans.error().message));
+        const QString notice = plans ? QString()
+                                     : tr("There is no preview: %1").arg(plans.error().message);
+        m_ways->setPreviewNotice(notice);
+        m_groups->setPreviewNotice(notice);
         for (const ReprocessPlan &each : plans ? *plans : std::vector<ReprocessPlan>()) {
             if (each.preview)
-                m_previews->emplace(each.channelId, *each.preview);
+                m_previews->emplace(std::pair(each.channelId, each.isRepair), *each.preview);
         }
         addPreviewsToPlans();
         if (m_planning.isFinished()) // Otherwise the next plans are about to be shown.
@@ -599,8 +710,8 @@ void ReprocessForm::requestPreview()
 void ReprocessForm::addPreviewsToPlans()
 {
     for (ReprocessPlan &each : m_plans) {
-        if (each.isRepair && m_previews && m_previews->contains(each.channelId))
-            each.preview = m_previews->at(each.channelId);
+        if (m_previews && m_previews->contains({each.channelId, each.isRepair}))
+            each.preview = m_previews->at({each.channelId, each.isRepair});
     }
 }
 
@@ -635,17 +746,41 @@ void ReprocessForm::showWarning()
     m_warning->setHidden(m_warning->text().isEmpty());
 }
 
+bool ReprocessForm::omitsAllFailures() const
+{
+    const ReprocessPlan &plan = m_plans.front();
+    return plan.sends.empty() && plan.filteredBefore.empty() && !plan.groups.empty();
+}
+
+// By default, the plan leaves out the destinations of unchecked results, but not those under To.
+std::vector<SendResult> ReprocessForm::unconfirmedResults() const
+{
+    if (!omitsAllFailures() && !m_destinations && !m_questions->widerDestinations())
+        return {};
+
+    ReprocessRequest checked;
+    m_groups->applyTo(checked);
+    std::vector<SendResult> results;
+    for (const auto &[result, messages] : m_plans.front().groups) {
+        if (!checked.results.contains(result))
+            results.push_back(result);
+    }
+    return results;
+}
+
 QString ReprocessForm::missingStep() const
 {
     if (isEditing() && (m_questions->sendsBatch() || !m_questions->missingStep().isEmpty()))
         return m_questions->missingStep();
 
-    const bool omitsAllFailures = isEditing() && m_plans.front().sends.empty()
-        && m_plans.front().filteredBefore.empty() && !m_plans.front().groups.empty();
-    if (omitsAllFailures || (m_destinations && m_destinations->empty()))
+    if (m_destinations && m_destinations->empty())
         return tr("Select at least one destination.");
-    if (isEditing())
-        return {};
+    if (isEditing()) {
+        const std::vector<SendResult> results = unconfirmedResults();
+        return results.empty()
+            ? QString()
+            : tr("To send it, check “%1” under Include.").arg(sendResultLabel(results.front()));
+    }
     if (const Timestamp earliest = earliestStartOf(m_plans); earliest > 0) {
         return tr("These messages cannot be repaired or overwritten until %1, because they were "
                   "processed while the computer's clock was set too far ahead.")
@@ -847,6 +982,7 @@ void ReprocessForm::dismiss()
     if (isHidden())
         return;
     cancelPlanning();
+    m_latestNarrowing.discard();
     hide();
     Q_EMIT previewDiscarded();
     Q_EMIT dismissed();

@@ -9,6 +9,7 @@
 
 #include <QFrame>
 #include <QFuture>
+#include <QTimer>
 
 class QAbstractButton;
 class QCheckBox;
@@ -86,6 +87,11 @@ private:
     QLayout *createFooter();
     QWidget *createOptions();
     void scopeChanged();
+    /// Searches m_selections from the one `at` on, and keeps only that with matches if there is
+    /// one. `before` continues a search. `matching` is an earlier selection that has matches.
+    void narrowToOneChannel(size_t at, std::optional<MessageId> before,
+                            std::optional<size_t> matching);
+    void takeSelections(std::vector<MessageSelection> selections);
     void fillDestinations(); ///< Keeps the choice.
     void showDestinations();
     /// Returns where the messages of a channel go. Unset means to all destinations.
@@ -107,11 +113,18 @@ private:
     void cancelPlanning();
     void planKeepingPreview();
     void requestPlans(const std::function<void()> &arrived);
+    void takePlans(const std::vector<ReprocessPlan> &plans);
+    /// Plans again without disabling the form, and shows the result if its numbers have changed.
+    void refreshPlans();
     void requestPreview();
     void addPreviewsToPlans();
     void showPlans();
     /// Returns what the user has to do before the form can be submitted, or an empty string.
     QString missingStep() const;
+    /// For an edited copy, returns whether the unchecked send results leave it no destination.
+    bool omitsAllFailures() const;
+    /// For an edited copy, returns the send results that the user has to check before it is sent.
+    std::vector<SendResult> unconfirmedResults() const;
     QString summary() const;
     QStringList laterChannelNotes() const;
     QStringList otherDestinationNotes() const;
@@ -140,11 +153,16 @@ private:
     SeveralPeopleLabel *m_severalPeople = nullptr;
     QFuture<Result<std::vector<ReprocessPlan>>> m_previewing;
     LatestRequest m_latestPreview;
-    /// By channel. Unset until they have been requested.
-    std::optional<std::map<ChannelId, ReprocessPreview>> m_previews;
+    /// By channel and ReprocessPlan::isRepair. Unset until they have been requested.
+    std::optional<std::map<std::pair<ChannelId, bool>, ReprocessPreview>> m_previews;
+    LatestRequest m_latestNarrowing;
+    QTimer m_refreshPause{this}; ///< Collects the changes of messages before refreshPlans().
+    QFuture<Result<std::vector<ReprocessPlan>>> m_refreshing;
+    std::set<MetaDataId> m_failedAt; ///< The connectors at which the edited message has failed.
 
     ScopeBox *m_extent;
     QPushButton *m_to;
+    QLabel *m_whyNoChoice = nullptr;
     QCheckBox *m_edits;
     QAbstractButton *m_takeOut;
     ReprocessGroups *m_groups;

@@ -137,6 +137,7 @@ ReprocessGroups::ReprocessGroups(const JobScope &scope, QWidget *parent)
     addGroup(m_copies, u"delivered"_s, tr("Already delivered, as a copy"),
              tr("Sends a copy to each destination where the message is neither queued nor an "
                 "unresolved failure. The copy links to its original."));
+    addPreviewOfCopies();
     createRemarks();
     setPlans({});
 }
@@ -188,6 +189,23 @@ void ReprocessGroups::addReplacedGroup()
             [this] { Q_EMIT resolveRequested(m_resolutions); });
     m_replaced.details->addWidget(m_allReplacements, 0, Qt::AlignLeft);
     m_replaced.details->addWidget(m_resolveReplaced, 0, Qt::AlignLeft);
+}
+
+void ReprocessGroups::addPreviewOfCopies()
+{
+    m_preview = createPlanLabel(u"copyPreview"_s, Token::Text);
+    m_compare = new LinkButton(tr("Compare"));
+    m_compare->setObjectName(u"compareCopies"_s);
+    m_compare->setToolTip(tr("Show the stored and the previewed content side by side"));
+    connect(m_compare, &LinkButton::clicked, this,
+            [this] { Q_EMIT comparisonRequested(m_plansOfCopies); });
+    m_copies.details->addWidget(packedRow({m_preview, m_compare}));
+}
+
+void ReprocessGroups::setPreviewNotice(const QString &text)
+{
+    m_preview->setText(text);
+    m_compare->hide();
 }
 
 void ReprocessGroups::createRemarks()
@@ -317,13 +335,17 @@ void ReprocessGroups::showCopies(const std::vector<ReprocessPlan> &plans)
 {
     QStringList note{
         tr("This includes messages that were filtered, unconfirmed, resolved or passed on.")};
+    m_plansOfCopies = plans;
+    std::erase_if(m_plansOfCopies, [](const ReprocessPlan &plan) { return plan.isRepair; });
     if (includesCopies()) {
-        std::vector<ReprocessPlan> copies = plans;
-        std::erase_if(copies, [](const ReprocessPlan &plan) { return plan.isRepair; });
         note += tr("All scripts run again for these.");
-        note += scriptFacts(copies, m_scope).all();
+        note += scriptFacts(m_plansOfCopies, m_scope).all();
     }
     m_copies.setNote(note);
+    if (const QString text = previewText(m_plansOfCopies, m_scope); !text.isEmpty())
+        m_preview->setText(text);
+    m_compare->setVisible(hasPreviewExamples(m_plansOfCopies));
+    m_preview->parentWidget()->setVisible(includesCopies());
     m_copies.setMessages(messagesIn(plans, &ReprocessPlan::copyable));
 }
 

@@ -35,6 +35,8 @@ public:
 
     /// Shows the figures of `plans`, and keeps the choices.
     void setPlans(const std::vector<ReprocessPlan> &plans);
+    /// Shows `text` in place of the preview of the copies, until their plans have one.
+    void setPreviewNotice(const QString &text);
     /// Returns the warnings about the chosen messages, for the form to place below its choices.
     QWidget *remarks() const { return m_remarks; }
     /// Checks the groups that a new scope starts with, without emitting changed().
@@ -51,6 +53,8 @@ Q_SIGNALS:
     void filterRequested(const QString &filter);
     /// The user wants the failures closed that are possibly replaced.
     void resolveRequested(const std::vector<millrace::ResolveRequest> &requests);
+    /// The user wants to see the ReprocessPreview::examples of the copies, whose `plans` these are.
+    void comparisonRequested(const std::vector<millrace::ReprocessPlan> &plans);
 
 private:
     /// A line that counts some messages of the plans. It is hidden if there are none.
@@ -81,6 +85,7 @@ private:
 
     void addGroup(Group &group, const QString &name, const QString &label, const QString &help);
     void addReplacedGroup();
+    void addPreviewOfCopies();
     void createRemarks();
     void showCopies(const std::vector<ReprocessPlan> &plans);
     void showRemarks(const std::vector<ReprocessPlan> &plans);
@@ -97,6 +102,9 @@ private:
     Group m_takenOut;
     Group m_replaced;
     Group m_copies;
+    std::vector<ReprocessPlan> m_plansOfCopies;
+    QLabel *m_preview = nullptr;
+    LinkButton *m_compare = nullptr;
     QWidget *m_remarks = nullptr;
     QStringList m_replacements; ///< See replacementFacts().
     LinkButton *m_allReplacements = nullptr;

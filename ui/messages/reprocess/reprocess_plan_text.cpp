@@ -338,6 +338,13 @@ QStringList previewFindings(const std::vector<ReprocessPlan> &plans, qint64 cove
 
 } // namespace
 
+bool hasPreviewExamples(const std::vector<ReprocessPlan> &plans)
+{
+    return std::ranges::any_of(plans, [](const ReprocessPlan &plan) {
+        return plan.preview && !plan.preview->examples.empty();
+    });
+}
+
 QString previewText(const std::vector<ReprocessPlan> &plans, const JobScope &scope)
 {
     qint64 covered = 0;

@@ -27,6 +27,8 @@ QString reprocessPlanWarning(const std::vector<ReprocessPlan> &plans);
 WayFacts storedContentFacts(const std::vector<ReprocessPlan> &plans);
 /// Returns a sentence for each recorded fact that speaks against running the scripts again.
 WayFacts scriptFacts(const std::vector<ReprocessPlan> &plans, const JobScope &scope);
+/// Returns whether the previews of `plans` have content that can be compared.
+bool hasPreviewExamples(const std::vector<ReprocessPlan> &plans);
 /// Sums up the previews of `plans`, or returns an empty string if they have none. Hides the values
 /// while Mask is on.
 QString previewText(const std::vector<ReprocessPlan> &plans, const JobScope &scope);

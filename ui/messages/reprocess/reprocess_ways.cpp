@@ -190,9 +190,7 @@ void ReprocessWays::showPreview(const std::vector<ReprocessPlan> &plans)
 {
     if (const QString text = previewText(plans, m_scope); !text.isEmpty())
         m_preview->setText(text);
-    m_compare->setVisible(std::ranges::any_of(plans, [](const ReprocessPlan &plan) {
-        return plan.preview && !plan.preview->examples.empty();
-    }));
+    m_compare->setVisible(hasPreviewExamples(plans));
 }
 
 void ReprocessWays::setPreviewNotice(const QString &text)
