@@ -4,6 +4,7 @@
 #include "engine/authoring/content/field_comparison.h"
 #include "engine/base/literals.h"
 #include "engine/model/matching/field_stage.h"
+#include "engine/model/matching/list_columns.h"
 #include "engine/model/secrets/credentials.h"
 #include "engine/model/secrets/quoted_credentials.h"
 #include "engine/store/message_store.h"
@@ -100,21 +101,81 @@ bool isCredentialField(const QString &field)
         || isCredentialName(path.section(separator, -1, -1, QString::SectionSkipEmpty).toUtf8());
 }
 
+// A condition of the search on the field of a column.
+class ColumnTest
+{
+public:
+    explicit ColumnTest(const ContentCondition &condition)
+        : m_selector(FieldSelector::parse(condition.field)), m_wanted(condition.wanted)
+    {
+        if (condition.kind != ContentCondition::Kind::Condition)
+            m_pattern = fieldValuePattern(condition);
+        else if (const Result<FieldCondition> words = FieldCondition::parse(condition.text))
+            m_words = *words;
+    }
+
+    bool hasWhere() const { return m_words && !m_words->written().where.empty(); }
+
+    // Adds the values that pass to `found`, by their positions and with all of their parts.
+    void addMatches(const ColumnStage &stage, std::map<int, QString> &found) const
+    {
+        if (!m_selector || m_wanted == Wanted::Absent)
+            return;
+        const StageFormat *records = stage.records ? &*stage.records : nullptr;
+        const Outline outline = outlineIn(m_selector->syntax(), stage.content, records);
+        const std::vector<FieldSelector::Selected> all = m_selector->select(stage.content, outline);
+
+        std::set<int> starts;
+        for (const auto &value : m_words ? m_words->passingValues(stage.content, outline) : all) {
+            if (m_words || m_pattern.match(value.value).hasMatch())
+                starts.insert(value.start);
+        }
+        for (const FieldSelector::Selected &value : all) {
+            if (starts.contains(value.start))
+                found[value.start] = value.value; // The longest comes last.
+        }
+    }
+
+private:
+    Result<FieldSelector> m_selector;
+    Wanted m_wanted;
+    QRegularExpression m_pattern;
+    std::optional<FieldCondition> m_words; // Replaces m_pattern.
+};
+
 struct ColumnField
 {
     QString path;
     FieldStages stages;
     QStringList patients = {}; // See MessageQuery::shownPatient.
+    std::vector<ColumnTest> tests = {}; // Unless empty, only the values that pass one are shown.
 };
 
-ColumnField columnFieldOf(const QString &name, const ChannelConfig &channel)
+ColumnField columnFieldOf(const QString &name, const ChannelConfig &channel,
+                          const MessageQuery &query)
 {
     constexpr MetaDataId ofAnotherChannel = -1;
     const StagedField field = StagedField::parse(name);
     ContentCondition condition{.text = {}, .types = field.types, .field = field.path};
     if (!field.connector.isEmpty())
         condition.connector = connectorNamed(channel, field.connector).value_or(ofAnotherChannel);
-    return {field.path, FieldStages(condition)};
+    std::vector<ColumnTest> tests;
+    for (const ContentCondition &searched : query.allContents()) {
+        if (searchedFieldName(searched, &channel) == name)
+            tests.emplace_back(searched);
+    }
+    const FieldStages stages(condition,
+                             tests.empty() ? std::vector<MetaDataId>() : query.connectors);
+    return {field.path, stages, query.shownPatient + searchedPatients(query), tests};
+}
+
+QStringList matchesInStage(const ColumnStage &stage, const std::vector<ColumnTest> &tests)
+{
+    std::map<int, QString> found;
+    for (const ColumnTest &test : tests)
+        test.addMatches(stage, found);
+    const auto values = std::views::values(found);
+    return {values.begin(), values.end()};
 }
 
 QString textInStage(const ColumnStage &stage, const ColumnField &field)
@@ -123,7 +184,8 @@ QString textInStage(const ColumnStage &stage, const ColumnField &field)
     if (path == patientField)
         return patientCellText(stage.content, stage.dataType.name, field.patients);
 
-    const QStringList values = valuesInStage(stage, path);
+    const QStringList values = field.tests.empty() ? valuesInStage(stage, path)
+                                                   : matchesInStage(stage, field.tests);
     if (std::ranges::all_of(values, &QString::isEmpty))
         return {};
     if (isCredentialField(path))
@@ -164,6 +226,19 @@ QString fieldCell(const std::vector<ColumnStage> &stages, const ColumnField &fie
     return texts.size() > 1 ? namedTexts.join(u" | "_s) : texts.value(0);
 }
 
+// A message can match by another condition, or by lacking a value. Then the cell has all values,
+// unless those would be taken for the ones that `where` selects.
+QString matchedCell(const std::vector<ColumnStage> &stages, ColumnField field,
+                    const ChannelConfig &channel)
+{
+    QString text = fieldCell(stages, field, channel);
+    if (!text.isEmpty() || field.tests.empty()
+        || std::ranges::any_of(field.tests, &ColumnTest::hasWhere))
+        return text;
+    field.tests.clear();
+    return fieldCell(stages, field, channel);
+}
+
 } // namespace
 
 Result<void> addFieldValues(MessageReader &reader, const ChannelConfig &channel,
@@ -172,8 +247,7 @@ Result<void> addFieldValues(MessageReader &reader, const ChannelConfig &channel,
     std::vector<ColumnField> columns;
     std::set<ContentType> needed;
     for (const QString &name : query.fields) {
-        columns.push_back(columnFieldOf(name, channel));
-        columns.back().patients = query.shownPatient + searchedPatients(query);
+        columns.push_back(columnFieldOf(name, channel, query));
         std::ranges::copy(columns.back().stages.types(), std::inserter(needed, needed.end()));
     }
     const std::vector<ContentType> omitted = contentTypesExcept(needed);
@@ -190,7 +264,7 @@ Result<void> addFieldValues(MessageReader &reader, const ChannelConfig &channel,
                                         : std::vector<ColumnStage>();
             QStringList &cells = messages[done++].fields;
             for (const ColumnField &column : columns)
-                cells += fieldCell(stages, column, channel);
+                cells += matchedCell(stages, column, channel);
         }
     }
     return {};

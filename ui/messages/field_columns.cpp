@@ -5,11 +5,19 @@
 #include "engine/base/when_ready.h"
 #include "engine/model/matching/field_search.h"
 #include "engine/model/matching/field_stage.h"
+#include "engine/model/matching/list_columns.h"
 #include "ui/messages/message_list_model.h"
 
 #include <QSettings>
 
 namespace millrace::ui {
+
+namespace {
+
+// As in OIE, the column TYPE is empty for JSON. For FHIR, this field says the same.
+constexpr QLatin1String resourceTypeField("$.resourceType");
+
+} // namespace
 
 FieldColumns::FieldColumns(MessageService &service, MessageListModel &model, QString settingsKey,
                            QObject *parent)
@@ -18,6 +26,7 @@ FieldColumns::FieldColumns(MessageService &service, MessageListModel &model, QSt
     const QSettings settings;
     m_chosen = settings.value(m_settingsKey).toStringList();
     m_hidesPatient = settings.value(m_settingsKey + u"HidePatient"_s).toBool();
+    m_hidesResourceType = settings.value(m_settingsKey + u"HideResourceType"_s).toBool();
 
     m_pause.setSingleShot(true);
     connect(&m_pause, &QTimer::timeout, this, &FieldColumns::readWanted);
@@ -30,6 +39,7 @@ FieldColumns::FieldColumns(MessageService &service, MessageListModel &model, QSt
 
 void FieldColumns::setAutomatic(const QStringList &fields, const QStringList &patients)
 {
+    m_latestSearch.discard();
     m_patients = patients;
     m_automatic = fields;
     apply();
@@ -45,6 +55,7 @@ void FieldColumns::add(const QString &field)
 void FieldColumns::remove(const QString &field)
 {
     m_chosen.removeAll(field);
+    m_hidesResourceType |= field == resourceTypeField;
     if (field == patientField)
         m_hidesPatient = true;
     else
@@ -56,6 +67,7 @@ void FieldColumns::reset()
 {
     m_chosen.clear();
     m_hidesPatient = false;
+    m_hidesResourceType = false;
     save();
 }
 
@@ -72,12 +84,16 @@ void FieldColumns::lookForPatient()
 
     for (auto &[channel, query] : queries) {
         query.channelId = channel;
-        query.fields = QStringList{patientField};
+        query.fields = QStringList{patientField, resourceTypeField};
         whenReady(this, m_service.findMessages(query), [this](const Result<MessagePage> &page) {
-            const auto hasPatient = [](const MessageSummary &each) {
-                return !each.fields.value(0).isEmpty();
+            const auto hasValues = [&page](int column) {
+                return page && std::ranges::any_of(page->messages, [column](const auto &each) {
+                           return !each.fields.value(column).isEmpty();
+                       });
             };
-            if (page && std::ranges::any_of(page->messages, hasPatient))
+            m_hasFoundPatient |= hasValues(0);
+            m_hasFoundFhir |= hasValues(1);
+            if (hasValues(0) || hasValues(1))
                 Q_EMIT patientFound();
         });
     }
@@ -85,7 +101,6 @@ void FieldColumns::lookForPatient()
 
 void FieldColumns::showPatient()
 {
-    m_hasFoundPatient = true;
     apply();
 }
 
@@ -94,6 +109,7 @@ void FieldColumns::save()
     QSettings settings;
     settings.setValue(m_settingsKey, m_chosen);
     settings.setValue(m_settingsKey + u"HidePatient"_s, m_hidesPatient);
+    settings.setValue(m_settingsKey + u"HideResourceType"_s, m_hidesResourceType);
     apply();
 }
 
@@ -103,6 +119,8 @@ void FieldColumns::apply()
     const bool showsPatient = (searched.removeAll(patientField) > 0 || m_hasFoundPatient)
         && !m_hidesPatient;
     QStringList fields = m_chosen + searched;
+    if (m_hasFoundFhir && !m_hidesResourceType)
+        fields.prepend(resourceTypeField);
     if (showsPatient)
         fields.prepend(patientField);
     fields.removeDuplicates();
@@ -112,7 +130,7 @@ void FieldColumns::apply()
 void FieldColumns::readWanted()
 {
     for (const auto &[channel, ids] : std::exchange(m_wanted, {})) {
-        MessageQuery query;
+        MessageQuery query = queryForCells(m_model.searchIn(channel));
         query.channelId = channel;
         query.ids = ids;
         query.limit = int(ids.size());
@@ -120,8 +138,9 @@ void FieldColumns::readWanted()
         query.shownPatient = m_patients;
 
         whenReady(
-            this, m_service.findMessages(query), [this, query](const Result<MessagePage> &page) {
-                if (query.fields != m_model.fieldColumns() || query.shownPatient != m_patients)
+            this, m_service.findMessages(query),
+            [this, query, search = m_latestSearch.current()](const Result<MessagePage> &page) {
+                if (query.fields != m_model.fieldColumns() || search.isStale())
                     return;
                 QHash<MessageId, QStringList> values;
                 for (const MessageSummary &message :

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/api/message_service.h"
+#include "engine/base/latest_request.h"
 
 #include <QTimer>
 
@@ -31,9 +32,10 @@ public:
     /// Forgets the user's choices.
     void reset();
     /// Reads the first rows, once there are any, and emits patientFound() if one names a patient.
-    /// The data types XML and JSON do not say whether a channel gets CDA or FHIR.
+    /// The data types XML and JSON do not say whether a channel gets CDA or FHIR. FHIR in JSON also
+    /// gets a column for the type of the resource.
     void lookForPatient();
-    /// Adds the Patient column, unless the user has hidden it.
+    /// Adds the columns that lookForPatient() has found, unless the user has hidden them.
     void showPatient();
 
 Q_SIGNALS:
@@ -51,9 +53,12 @@ private:
     QStringList m_patients;
     QStringList m_chosen;
     bool m_hidesPatient = false;
+    bool m_hidesResourceType = false;
+    bool m_hasFoundFhir = false;
     bool m_hasLookedForPatient = false;
     bool m_hasFoundPatient = false;
     std::map<ChannelId, std::vector<MessageId>> m_wanted;
+    LatestRequest m_latestSearch; ///< The same column has other values in another search.
     QTimer m_pause; ///< Collects the rows of one repaint.
 };
 

@@ -89,6 +89,8 @@ public:
     const QStringList &fieldColumns() const { return m_fields; }
     /// Returns the field that a column shows, or an empty string.
     QString fieldAt(int column) const { return m_fields.value(column - firstFieldColumn()); }
+    /// Returns the current search in `channel`.
+    MessageQuery searchIn(const ChannelId &channel) const { return m_searched.value(channel); }
     /// Answers fieldValuesNeeded(), with one text for each of fieldColumns().
     void setFieldValues(const ChannelId &channel, MessageId id, const QStringList &values);
 

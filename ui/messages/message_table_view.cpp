@@ -263,6 +263,14 @@ private:
     MessageTableView *m_view;
 };
 
+// Takes the text of a Patient cell, as in "Doe, Jane · 4711 · …". Any of its parts can be missing.
+QString identifierOrNameIn(const QString &patientCell)
+{
+    QStringList parts = patientCell.split(u" · "_s);
+    parts.removeAll(u"…"_s);
+    return parts.value(parts.size() - 1);
+}
+
 } // namespace
 
 MessageTableView::MessageTableView(QWidget *parent)
@@ -875,9 +883,13 @@ std::vector<MessageTableView::CellFilter> MessageTableView::filtersFor(
     case Column::Field: {
         // The cell names the patient, whom Mask must keep out of the search too.
         const bool isPatient = m_messages->fieldAt(index.column()) == patientField;
-        if (!isPatient || isMaskOn() || PatientSearch(text).isEmpty())
+        // The name, like the other conditions, would hide some of the patient's messages.
+        const QString key = identifierOrNameIn(text);
+        if (!isPatient || isMaskOn() || PatientSearch(key).isEmpty())
             return {};
-        return {{tr("Search for this patient"), patientTerm(text)}};
+        return {{.label = tr("Search for this patient"),
+                 .terms = patientTerm(key),
+                 .replacesSearch = true}};
     }
     case Column::Channel: return {{tr("Only %1").arg(text), channelTerm(text)}};
     case Column::Outcome:
@@ -941,9 +953,13 @@ void MessageTableView::contextMenuEvent(QContextMenuEvent *event)
     menu->addSeparator();
     for (CellFilter &filter :
          filtersFor(index, connector ? connector : m_messages->connector(index))) {
-        menu->addAction(filter.label.replace(u'&', "&&"_L1), this,
-                        [this, terms = filter.terms] { Q_EMIT filterRequested(terms); })
-            ->setData(filter.terms);
+        const auto apply = [this, filter] {
+            if (filter.replacesSearch)
+                Q_EMIT searchReplaced(filter.terms);
+            else
+                Q_EMIT filterRequested(filter.terms);
+        };
+        menu->addAction(filter.label.replace(u'&', "&&"_L1), this, apply)->setData(filter.terms);
     }
 
     addRuleActions(menu, index);

@@ -43,6 +43,7 @@ public:
         QString label;
         QString terms; ///< See withFilterTerms().
         Wanted row = Wanted::Present; ///< Whether the filter keeps the cell's own row.
+        bool replacesSearch = false; ///< Whether `terms` take the place of all conditions.
     };
     /// Returns the filters for a cell, or for the status chip of `connector` in it.
     std::vector<CellFilter> filtersFor(const QModelIndex &index,
@@ -72,6 +73,8 @@ Q_SIGNALS:
     void connectorChosen(millrace::MessageId id, millrace::MetaDataId connector);
     /// The user wants `terms` merged into the filter (see withFilterTerms()).
     void filterRequested(const QString &terms);
+    /// The user wants to search for `line` alone.
+    void searchReplaced(const QString &line);
     /// The user wants to name a field for a new column.
     void fieldColumnRequested();
     void fieldColumnClosed(const QString &field);

@@ -66,18 +66,37 @@ QStringList automaticFields(const std::vector<ChannelConfig> &channels,
     if (std::ranges::any_of(channels, needsPatient) || searchesPatient(query))
         fields += patientField;
     const auto searched = std::ranges::find(channels, query.channelId, &ChannelConfig::id);
-    for (const ContentCondition &condition : query.contents) {
-        const QString &path = condition.field;
-        if (path.isEmpty())
-            continue;
-
-        StagedField field{normalizedPath(path), condition.types};
-        if (condition.connector && searched != channels.end())
-            field.connector = nameInStage(*searched, *condition.connector);
-        fields += field.toString();
-    }
+    for (const ContentCondition &condition : query.allContents())
+        fields += searchedFieldName(condition, searched == channels.end() ? nullptr : &*searched);
+    fields.removeAll(QString());
     fields.removeDuplicates();
     return fields;
+}
+
+QString searchedFieldName(const ContentCondition &condition, const ChannelConfig *channel)
+{
+    if (condition.field.isEmpty())
+        return {};
+    StagedField field{normalizedPath(condition.field), condition.types};
+    if (condition.connector && channel)
+        field.connector = nameInStage(*channel, *condition.connector);
+    return field.toString();
+}
+
+MessageQuery queryForCells(const MessageQuery &search)
+{
+    MessageQuery query;
+    query.channelId = search.channelId;
+    MessageQuery onFields;
+    onFields.contents = search.allContents();
+    std::erase_if(onFields.contents,
+                  [](const ContentCondition &condition) { return condition.field.isEmpty(); });
+    if (onFields.contents.empty())
+        return query;
+
+    query.connectors = search.connectors;
+    query.alternatives = {{MessageQuery(), onFields}}; // Every message matches the first.
+    return query;
 }
 
 QStringList searchedDestinationNames(const std::vector<ChannelConfig> &channels,

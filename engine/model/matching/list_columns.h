@@ -16,6 +16,14 @@ namespace millrace {
 QStringList automaticFields(const std::vector<ChannelConfig> &channels,
                             const std::vector<MetaDataColumn> &shown, const MessageQuery &query);
 
+/// Returns the entry of MessageQuery::fields for the field that `condition` tests, or an empty
+/// string if it has none. Without `channel`, that names no connector.
+QString searchedFieldName(const ContentCondition &condition, const ChannelConfig *channel);
+
+/// Returns a query whose fields show the same values as those of `search`, but which does not test
+/// the messages again. Set its `ids` and `fields`.
+MessageQuery queryForCells(const MessageQuery &search);
+
 /// Returns the distinct names that the MessageQuery::destinations() of `queries` have in
 /// `channels`. One that has been removed is called by its ID, as in "D3".
 QStringList searchedDestinationNames(const std::vector<ChannelConfig> &channels,

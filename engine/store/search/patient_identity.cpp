@@ -207,17 +207,20 @@ void addFhirIdentifiers(const PatientTree &tree, int parent, Patient &patient)
     }
 }
 
-// A subject can also be a device or a group, so the reference has to say that it is a patient.
+// A subject or an actor can also be a device, a group or a doctor, so the reference has to say that
+// it is a patient.
 // `known` has the addresses of the patients that have been read already.
 void addFhirReferences(const PatientTree &tree, std::set<QString> known, Patients &patients)
 {
     static const QRegularExpression pattern(u"(?:^|/)(Patient/[^/]+)"_s);
-    for (const QStringView name : {QStringView(u"subject"), {u"patient"}, {u"beneficiary"}}) {
+    for (const QStringView name :
+         {QStringView(u"subject"), {u"patient"}, {u"beneficiary"}, {u"actor"}}) {
+        const bool isAlwaysPatient = name == u"patient" || name == u"beneficiary";
         for (const int node : tree.allNamed(name)) {
             const QString reference = tree.text(tree.below(node, {u"reference"}));
             const QString address = pattern.match(reference).captured(1);
             const bool isLogical = reference.isEmpty()
-                && (name != u"subject" || tree.text(tree.below(node, {u"type"})) == u"Patient");
+                && (isAlwaysPatient || tree.text(tree.below(node, {u"type"})) == u"Patient");
             if (address.isEmpty() && !isLogical)
                 continue;
 
