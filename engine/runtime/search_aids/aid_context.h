@@ -21,7 +21,7 @@ namespace millrace::search_aids {
 struct Limits
 {
     std::chrono::milliseconds completionTime{350};
-    std::chrono::milliseconds facetTime{700};
+    std::chrono::milliseconds facetTime{600};
     /// How long a completion goes on looking while it has found nothing at all.
     std::chrono::milliseconds patience{2000};
     qint64 messages = 5000; ///< How many are kept in memory.

@@ -13,8 +13,8 @@ using std::chrono::milliseconds;
 
 // One pass counts all outcomes in the newest matches. For the older ones, it goes on with those
 // that the store finds without reading each message.
-Result<Facet> countOutcomes(const Context &context, const KnownMatches::Parts &search,
-                            milliseconds time)
+Result<Facet> countOutcomes(const Context &context, const Queries &queries,
+                            const KnownMatches::Parts &search, milliseconds time)
 {
     using enum MessageOutcome;
     static constexpr std::array quicklyFound{Failed, Waiting, Resolved, Filtered};
@@ -24,9 +24,17 @@ Result<Facet> countOutcomes(const Context &context, const KnownMatches::Parts &s
             ++newest[message.outcome()];
         return Result<size_t>(page.size());
     };
-    ASSIGN_OR_RETURN(Queries older,
-                     walkMatches(context, search.newest, {}, overAfter(time * 2 / 5), count));
-    older.append_range(search.older);
+    ASSIGN_OR_RETURN(Queries uncounted,
+                     walkMatches(context, search.newest, {}, overAfter(time / 2), count));
+    uncounted.append_range(search.older);
+
+    // These have their conditions again, because a list of IDs keeps the store from its index.
+    Queries older;
+    for (const MessageQuery &query : queries) {
+        const auto rest = std::ranges::find(uncounted, query.channelId, &MessageQuery::channelId);
+        if (rest != uncounted.end())
+            older.emplace_back(query).before = rest->before;
+    }
 
     Facet facet;
     for (const MessageOutcome outcome : allMessageOutcomes) {
@@ -94,13 +102,15 @@ Result<SearchFacets> countFacets(const Context &context, const FacetRequest &req
     if (!request.outcomeQueries.empty()) {
         const bool isAlone = request.destinationQueries.empty() && request.fields.empty();
         ASSIGN_OR_RETURN(facets.outcomes,
-                         countOutcomes(context, ofOutcomes, timeLeft() / (isAlone ? 1 : 2)));
+                         countOutcomes(context, request.outcomeQueries, ofOutcomes,
+                                       timeLeft() / (isAlone ? 1 : 2)));
     }
     ASSIGN_OR_RETURN(facets.destinations,
                      countDestinations(context, known, request.destinationQueries,
                                        timeLeft() / (request.fields.empty() ? 1 : 3)));
 
-    SharedTime shared(timeLeft(), std::ssize(request.fields));
+    SharedTime shared(std::max(timeLeft(), context.limits.facetTime / 4),
+                      std::ssize(request.fields));
     for (size_t at = 0; at < request.fields.size(); ++at) {
         ASSIGN_OR_RETURN(facets.fields.emplace_back(),
                          countField(context, ofFields[at], request.fields[at].path, shared.next()));
