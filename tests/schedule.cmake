@@ -24,7 +24,7 @@ set(MILLRACE_SLOW_TESTS
     tst_jvm tst_kafka_joining tst_kafka_listener tst_kafka_offsets tst_kafka_outages tst_kafka_sender
     tst_mapping_table tst_message_jobs tst_mirth_sync tst_operations tst_paging tst_postgres
     tst_power_loss tst_power_loss_engine tst_recorded_calls tst_script_places tst_shared_objects
-    tst_workspace_parts
+    tst_search_aids tst_workspace_parts
     # UI
     tst_channel_editor tst_destinations_page tst_editing_commands tst_empty_settings
     tst_frame_commands tst_frame_focus tst_generated_conditions
