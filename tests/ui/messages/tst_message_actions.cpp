@@ -1467,7 +1467,7 @@ void tst_MessageActions::listsThePeopleOfASearch()
     QContextMenuEvent event(QContextMenuEvent::Keyboard, {}, {});
     QApplication::sendEvent(table->viewport(), &event);
     inOpenMenu(named(u"Search for this patient"_s));
-    QCOMPARE(m_browser->filterText(), u"patient is \"000871\""_s);
+    QCOMPARE(m_browser->filterText(), u"patient:\"000871\""_s);
 
     RawMessage merge;
     merge.content = adt(1).replace("1001||FAM1^GIVEN", "77||Newname^Robin") + "\rMRG|000123\r";
