@@ -3,6 +3,7 @@
 
 #include "engine/authoring/content/field_comparison.h"
 #include "engine/base/literals.h"
+#include "engine/model/matching/credential_fields.h"
 #include "engine/model/matching/field_stage.h"
 #include "engine/model/matching/list_columns.h"
 #include "engine/model/secrets/credentials.h"
@@ -89,16 +90,6 @@ QStringList valuesInStage(const ColumnStage &stage, const QString &field)
         values += isQuoted ? withoutJsonEscapes(each.value.sliced(1).chopped(1)) : each.value;
     }
     return values;
-}
-
-bool isCredentialField(const QString &field)
-{
-    static const QRegularExpression security(
-        uR"((?i)^(MSH(\[[\d*]+\])?-8|ISA(\[[\d*]+\])?-[24])(?!\d))"_s);
-    static const QRegularExpression separator(uR"([/.:@]|\[[\d*]+\])"_s);
-    const QString path = slashedPath(normalizedPath(field).section(u" where "_s, 0, 0));
-    return security.match(path).hasMatch()
-        || isCredentialName(path.section(separator, -1, -1, QString::SectionSkipEmpty).toUtf8());
 }
 
 // A condition of the search on the field of a column.

@@ -22,6 +22,8 @@
 #include <QMetaMethod>
 #include <QScopeGuard>
 
+#include <ranges>
+
 namespace millrace {
 
 namespace {
@@ -39,7 +41,7 @@ bool searchesUnstoredStages(const MessageQuery &query, StorageMode mode)
         return settings.stores(type, true) || settings.stores(type, false);
     };
     return std::ranges::any_of(
-        query.contents, [&isStored, mode](const ContentCondition &condition) {
+        query.allContents(), [&isStored, mode](const ContentCondition &condition) {
             // Without responses, `MSA-1` can be found only in Raw.
             if (!condition.field.isEmpty() && condition.types.empty())
                 return !std::ranges::all_of(FieldStages(condition).types(), isStored);
@@ -50,11 +52,18 @@ bool searchesUnstoredStages(const MessageQuery &query, StorageMode mode)
 
 bool searchesMissingColumn(const MessageQuery &query, const ChannelConfig &channel)
 {
-    return std::ranges::any_of(query.columns, [&channel](const ColumnCondition &condition) {
-        return std::ranges::none_of(channel.metaDataColumns, [&](const MetaDataColumn &column) {
-            return column.name.compare(condition.column, Qt::CaseInsensitive) == 0;
-        });
-    });
+    return std::ranges::any_of(
+               query.columns,
+               [&channel](const ColumnCondition &condition) {
+                   return std::ranges::none_of(
+                       channel.metaDataColumns, [&](const MetaDataColumn &column) {
+                           return column.name.compare(condition.column, Qt::CaseInsensitive) == 0;
+                       });
+               })
+        || std::ranges::any_of(query.alternatives | std::views::join,
+                               [&channel](const MessageQuery &part) {
+                                   return searchesMissingColumn(part, channel);
+                               });
 }
 
 // Like MessageReader::findIds(), in short steps so that it can be stopped.
@@ -79,10 +88,10 @@ Result<std::vector<MessageId>> findIdsUntilStopped(MessageReader &reader, std::s
 }
 
 search_aids::Context aidContext(MessageReader &reader, const ChannelRepository &repository,
-                                std::stop_token stop)
+                                std::stop_token stop, CountingEffort effort)
 {
     return {reader, [&repository](const ChannelId &id) { return repository.find(id); },
-            std::move(stop)};
+            std::move(stop), search_aids::Limits::of(effort)};
 }
 
 // Returns a guard that emits messagesChanged(). A deletion needs it, because it leaves the counts
@@ -235,7 +244,8 @@ QFuture<Result<SearchCompletions>> LocalMessageService::completeSearch(
     auditSearchAid(u"View search completions"_s, request.queries);
     return m_runner.runCancelable(std::nullopt, [this, request](std::stop_token stop) {
         const std::unique_ptr<MessageReader> reader = m_store.openReader();
-        return search_aids::complete(aidContext(*reader, m_repository, std::move(stop)), request);
+        return search_aids::complete(
+            aidContext(*reader, m_repository, std::move(stop), request.effort), request);
     });
 }
 
@@ -246,8 +256,8 @@ QFuture<Result<SearchFacets>> LocalMessageService::searchFacets(const FacetReque
         auditSearchAid(u"View facets"_s, field.queries);
     return m_runner.runCancelable(std::nullopt, [this, request](std::stop_token stop) {
         const std::unique_ptr<MessageReader> reader = m_store.openReader();
-        return search_aids::countFacets(aidContext(*reader, m_repository, std::move(stop)),
-                                        request);
+        return search_aids::countFacets(
+            aidContext(*reader, m_repository, std::move(stop), request.effort), request);
     });
 }
 
@@ -308,7 +318,10 @@ QFuture<Result<qint64>> LocalMessageService::resolve(const ResolveRequest &reque
                                                                     : u"warnings"_s);
     return m_runner.job(
         u"Message Resolve Thread"_s, channelAudit(event, request.messages.query.channelId),
-        [this, request](const JobControl &control) { return m_jobs.resolve(request, control); });
+        [this, request](const JobControl &control) {
+            const auto announce = announcingChange(*this, request.messages.query.channelId);
+            return m_jobs.resolve(request, control);
+        });
 }
 
 QFuture<Result<JobOutcome>> LocalMessageService::reprocess(const ReprocessRequest &request)

@@ -6,6 +6,7 @@ millrace_add_module(millrace_matching
         base64_runs.cpp
         condition_operators.cpp
         condition_text.cpp
+        credential_fields.cpp
         field_change_terms.cpp
         field_condition.cpp
         field_search.cpp

@@ -320,7 +320,9 @@ QString personTerm(const Person &person)
 
 QString withOnlyPatient(const QString &line, const QString &term)
 {
-    return withoutRequiredPatients(line, [&term](const QString &) { return term; });
+    QString once = term;
+    const auto replace = [&once](const QString &) { return std::exchange(once, {}); };
+    return withoutRequiredPatients(line, replace).trimmed();
 }
 
 QString withPatientAsText(const QString &line)

@@ -58,6 +58,19 @@ void setProblem(SearchTerm &term, const SearchProblem &problem)
         term.problem = problem;
 }
 
+// Nothing is at two connectors at once, so `connector:a connector:b` can only be a list.
+bool namesConnectors(const SearchTerm &term)
+{
+    return term.hasKey(FilterKey::Connector) && !term.excludes() && term.problem.message.isEmpty();
+}
+
+void appendValues(SearchTerm &list, const SearchTerm &next)
+{
+    list.condition.comparison.values.append_range(next.condition.comparison.values);
+    list.isQuoted &= next.isQuoted;
+    list.length = next.start + next.length - list.start;
+}
+
 SearchTerm joinedTerm(SearchTerm::Kind kind, std::vector<SearchTerm> members)
 {
     if (members.size() == 1)
@@ -106,7 +119,11 @@ public:
             term.followsAnd = joint == Joint::And;
             if (!terms.empty())
                 checkNeighbors(terms.back(), term, joint);
-            terms.push_back(std::move(term));
+            if (joint == Joint::Space && !terms.empty() && namesConnectors(terms.back())
+                && namesConnectors(term))
+                appendValues(terms.back(), term);
+            else
+                terms.push_back(std::move(term));
         }
         if (!firstOr)
             return terms;

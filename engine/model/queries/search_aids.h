@@ -9,6 +9,10 @@
 
 namespace millrace {
 
+/// How long the engine counts. A Quick answer comes within a second. If its counts are partial, a
+/// Thorough one, which may take ten times as long, can replace it.
+enum class CountingEffort { Quick, Thorough };
+
 /// Asks for the conditions that fit what the user is typing.
 struct CompletionRequest
 {
@@ -17,6 +21,7 @@ struct CompletionRequest
     QString typed;
     /// If set, only the values of this field are wanted. It is a path, with or without a stage.
     QString field = {};
+    CountingEffort effort = CountingEffort::Quick;
 };
 
 /// One way to go on with a search.
@@ -59,6 +64,7 @@ struct FacetRequest
     std::vector<MessageQuery> outcomeQueries;
     std::vector<MessageQuery> destinationQueries;
     std::vector<Field> fields = {};
+    CountingEffort effort = CountingEffort::Quick;
 };
 
 /// One choice of a facet.

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/model/queries/message_query.h"
+#include "engine/model/queries/search_aids.h"
 
 #include <QDeadlineTimer>
 
@@ -26,6 +26,18 @@ struct Limits
     std::chrono::milliseconds patience{2000};
     qint64 messages = 5000; ///< How many are kept in memory.
     qint64 bytes = 32 << 20; ///< The same for their content.
+
+    /// Returns the limits for `effort`. The members start with those of a quick answer.
+    static Limits of(CountingEffort effort)
+    {
+        constexpr int thoroughFactor = 10;
+        Limits limits;
+        if (effort == CountingEffort::Thorough) {
+            limits.completionTime *= thoroughFactor;
+            limits.facetTime *= thoroughFactor;
+        }
+        return limits;
+    }
 };
 
 /// Returns whether a part of a request has had its time.

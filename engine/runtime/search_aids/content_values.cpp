@@ -304,20 +304,6 @@ std::vector<ContentValue> valuesIn(const StageContent &content, const IsWanted &
                                         : std::vector<ContentValue>();
 }
 
-bool isCredentialPath(const QString &path)
-{
-    const Result<FieldSelector> selector = FieldSelector::parse(path);
-    if (!selector)
-        return false;
-    if (selector->syntax() == Syntax::Hl7)
-        return isSecurityField(selector->field().segment, selector->field().field);
-
-    QString name;
-    for (const FieldSelector::Step &step : selector->steps())
-        name = step.name.isEmpty() ? name : step.name.mid(step.name.indexOf(u':') + 1);
-    return isCredentialName(name.toUtf8()) || isCredentialName(selector->attribute().toUtf8());
-}
-
 bool canBeOffered(const QString &value)
 {
     constexpr qsizetype maxLength = 200;

@@ -35,8 +35,6 @@ struct ContentValue
 std::vector<ContentValue> valuesIn(const StageContent &content,
                                    const std::function<bool(QStringView)> &isWanted);
 
-/// Returns whether a path, which has no stage, leads to a password or the like.
-bool isCredentialPath(const QString &path);
 /// Returns whether `value` fits into a line of a search, and has no credential.
 bool canBeOffered(const QString &value);
 

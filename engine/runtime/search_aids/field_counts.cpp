@@ -2,6 +2,7 @@
 #include "engine/runtime/search_aids/field_counts.h"
 
 #include "engine/base/literals.h"
+#include "engine/model/matching/credential_fields.h"
 #include "engine/model/matching/field_stage.h"
 #include "engine/model/matching/filter_words.h"
 #include "engine/model/matching/value_patterns.h"
@@ -209,7 +210,7 @@ Result<Facet> countFieldValues(const Context &context, const FieldCountRequest &
 {
     const QString path = withDashedX12Element(StagedField::parse(request.field).path);
     Result<FieldCondition> filled = FieldCondition::parse(withTest(path, u"is not empty"_s));
-    if (!filled || filled->testsWholeSegment() || isCredentialPath(filled->field().toString()))
+    if (!filled || filled->testsWholeSegment() || isCredentialField(filled->field().toString()))
         return Facet();
 
     // The delimiters between the parts of a value need not be the ones that were typed.

@@ -222,6 +222,7 @@ ENUM(ConnectionState, Idle, Connecting, Connected, Receiving, Sending, WaitingFo
      Disconnected, Failure);
 ENUM(ConnectorMode, Source, Destination);
 ENUM(ContentCondition::Kind, Text, Pattern, Patient, Condition);
+ENUM(CountingEffort, Quick, Thorough);
 ENUM(SearchCompletion::Kind, Field, Value, Outcome, Reason, Destination, Patient);
 ENUM(ContentForm, Text, Binary);
 ENUM(ContentType, Raw, ProcessedRaw, Transformed, Encoded, Sent, Response, ResponseTransformed,
@@ -436,11 +437,11 @@ STRUCT(MessageQuery, channelId, before, since, ids, receivedFrom, receivedBefore
        withoutCauses, maxMillis, revision, hasFailure, hasWaiting, hasRepair, wasRetried, delay,
        fields, hasResolvedWarning, warningCauses, withoutWarningCauses, withoutIds, shownPatient,
        alternatives, excluded);
-STRUCT(CompletionRequest, queries, typed, field);
+STRUCT(CompletionRequest, queries, typed, field, effort);
 STRUCT(SearchCompletion, kind, text, condition, place, meaning, field, messages, isPartial);
 STRUCT(SearchCompletions, completions, isPartial);
 STRUCT(FacetRequest::Field, path, queries);
-STRUCT(FacetRequest, outcomeQueries, destinationQueries, fields);
+STRUCT(FacetRequest, outcomeQueries, destinationQueries, fields, effort);
 STRUCT(FacetCount, value, messages, isPartial);
 STRUCT(Facet, counts, messages, isPartial, hasOtherValues);
 STRUCT(SearchFacets, outcomes, destinations, fields);

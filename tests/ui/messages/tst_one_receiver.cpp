@@ -233,7 +233,6 @@ private Q_SLOTS:
         ResolveRequest request{.messages = {{}, std::vector<MessageId>{1}}, .note = u"Faxed"_s};
         request.messages.query.channelId = m_hub;
         need(await(engine().messages().resolve(request)));
-        Q_EMIT engine().messages().messagesChanged({m_hub});
         QVERIFY(waitForIdle());
         QCOMPARE(find<QLabel>("count-not-sent")->text(), u"2"_s);
     }

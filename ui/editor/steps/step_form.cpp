@@ -298,15 +298,25 @@ QString StepForm::matchingSearch() const
         return {};
 
     const QString label = authoring::conditionLabelOf(*step());
-    const std::vector<SearchTerm> terms = splitSearch(label);
+    std::vector<SearchTerm> terms = splitSearch(label);
     const bool isCondition = terms.size() == 1 && terms.front().kind == SearchTerm::Kind::Field
         && terms.front().isQuoted && parseMessageFilter(label, m_document.channel()).isValid();
     if (!isCondition)
         return {};
 
     // If Raw lacks these segments, the search reads the responses, which the rule never sees.
-    const QString segment = segmentOfPath(terms.front().condition.comparison.field);
-    return segment == u"MSA" || segment == u"ERR" ? QString() : label;
+    WrittenComparison &comparison = terms.front().condition.comparison;
+    const QString segment = segmentOfPath(comparison.field);
+    if (segment == u"MSA" || segment == u"ERR")
+        return {};
+
+    // Only with a quantifier does a search read padding, objects and elements as the rule does.
+    const bool mayBeReadDifferently = segment == u"ISA" || comparison.field.startsWith(u'/')
+        || comparison.field.startsWith(u'$');
+    if (!mayBeReadDifferently || comparison.quantifier)
+        return label;
+    comparison.quantifier = comparison.usualQuantifier();
+    return searchLabel(terms);
 }
 
 void StepForm::refresh()

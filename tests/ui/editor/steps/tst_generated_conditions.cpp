@@ -8,6 +8,7 @@
 #include "engine/authoring/data_types.h"
 #include "engine/authoring/mapping/steps.h"
 #include "engine/model/matching/message_filter.h"
+#include "engine/model/matching/search_text.h"
 #include "engine/store/search/word_list.h"
 #include "tests/engine/store/test_database.h"
 #include "tests/support/test_main.h"
@@ -378,7 +379,13 @@ private Q_SLOTS:
 
             QSignalSpy requests(&m_editor->page(), &Page::navigationRequested);
             m_editor->find<QAbstractButton>("step.findMatches")->click();
-            const QString label = m_editor->labels().front();
+            QString label = m_editor->labels().front();
+            WrittenCondition meant = splitSearch(label).at(0).condition;
+            if (!meant.comparison.quantifier
+                && label.contains(QRegularExpression(u"^(ISA|[/$])"_s))) {
+                meant.comparison.quantifier = meant.comparison.usualQuantifier();
+                label = conditionLabel(meant);
+            }
             QVERIFY(requests.value(0).value(0).value<NavigationTarget>()
                     == (NavigationTarget{PageId::Messages, m_editor->document().id(),
                                          MessagesPlace{label}}));
