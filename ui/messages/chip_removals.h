@@ -3,6 +3,7 @@
 
 #include "ui/messages/facet_panel.h"
 
+class QAbstractButton;
 class QGridLayout;
 class QLabel;
 

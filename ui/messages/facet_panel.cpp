@@ -326,6 +326,7 @@ void FacetPanel::searchStarted()
     if (m_chosenSearch != m_chips.line())
         m_chosenSearch.reset();
     m_isCounted = m_hasResults = false;
+    m_effort = CountingEffort::Quick;
     m_failure.clear();
     showGroups();
 }
@@ -419,6 +420,7 @@ void FacetPanel::count()
                                           : m_queriesOf(FacetChoice(m_chips, subject).others());
     };
     FacetRequest request{queriesFor(outcomeSubject), queriesFor(destinationSubject)};
+    request.effort = m_effort;
     for (const QString &field : fields()) {
         if (!m_closed.contains(field))
             request.fields.push_back({field, queriesFor(field)});
@@ -439,6 +441,12 @@ void FacetPanel::count()
         for (size_t at = 0; facets && at < facets->fields.size(); ++at)
             m_facets.insert(request.fields.at(at).path, facets->fields[at]);
         showGroups();
+
+        if (m_effort == CountingEffort::Quick && std::ranges::any_of(m_facets, &Facet::isPartial)) {
+            m_effort = CountingEffort::Thorough;
+            m_needsCount = true;
+            count();
+        }
     };
     const auto counting = m_service.searchFacets(request);
     m_counting = QFuture<void>(counting);

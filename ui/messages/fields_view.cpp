@@ -520,7 +520,7 @@ void FieldsView::openValue(int row)
         terms += fieldTerm(type.path, type.name);
     terms += row < std::ssize(field->frequentValues)
         ? fieldTerm(field->path, field->frequentValues[size_t(row)].value)
-        : field->path + u'=';
+        : field->path + u" is empty"_s;
     Q_EMIT filterRequested(terms.join(u' '));
 }
 

@@ -759,7 +759,7 @@ void tst_MessageActions::anInvalidSearchIsNoScope()
     open();
     m_browser->setFilterText(u"MSH"_s);
     QVERIFY(waitForIdle());
-    m_browser->setFilterText(u"400100 OR 400107"_s);
+    line()->setText(u"status:X"_s);
 
     m_browser->messageActions()->action(Command::Delete)->trigger();
     QCOMPARE(find<QComboBox>("jobScope")->count(), 1);
@@ -770,6 +770,11 @@ void tst_MessageActions::anInvalidSearchIsNoScope()
 
     m_browser->table()->clearSelection();
     QVERIFY(!m_browser->messageActions()->action(Command::Delete)->isEnabled());
+
+    m_browser->setFilterText(u"status:X"_s);
+    QVERIFY(waitForIdle());
+    for (const Command command : {Command::Delete, Command::Reprocess})
+        QVERIFY(!m_browser->messageActions()->action(command)->isEnabled());
 }
 
 void tst_MessageActions::exportsEncryptedArchive()
@@ -1497,7 +1502,7 @@ void tst_MessageActions::filtersByFields()
     inOpenMenu([](const QAction *action) {
         return action->objectName() == QLatin1String("filterByValue");
     });
-    QCOMPARE(m_browser->filterText(), u"raw:FAM3"_s);
+    QCOMPARE(m_browser->filterText(), u"raw contains \"FAM3\""_s);
     QVERIFY(waitForIdle());
     QCOMPARE(model()->rowCount(), 1);
 }
@@ -1515,7 +1520,7 @@ void tst_MessageActions::aFieldHasTheStageOfItsPane()
     Q_EMIT sent->columnRequested(u"PID-5.1"_s);
     QVERIFY(model()->fieldColumns().contains(field));
     Q_EMIT sent->filterRequested(u"PID-5.1=OTHER"_s);
-    QCOMPARE(m_browser->filterText(), u"%1=OTHER"_s.arg(field));
+    QCOMPARE(m_browser->filterText(), u"%1 is \"OTHER\""_s.arg(field));
     QVERIFY(waitForIdle());
     ui::test::keepScreen(*m_browser, u"messages-field-stage"_s);
     Q_EMIT m_browser->table()->fieldColumnClosed(field);
@@ -1627,13 +1632,13 @@ void tst_MessageActions::savesSearches()
     QVERIFY(name->isVisible());
     QVERIFY(waitForIdle());
     QVERIFY(name->hasFocus());
-    QCOMPARE(name->text(), u"raw:FAM2"_s);
+    QCOMPARE(name->text(), u"Raw contains FAM2"_s);
     QTest::keyClicks(name, u"The second"_s);
     ui::test::keepScreen(*m_browser, u"messages-save-search"_s);
     QTest::keyClick(name, Qt::Key_Return);
     QVERIFY(!name->isVisible());
     QCOMPARE(savedSearches(m_engine->recoveryKey(), m_channel),
-             (std::vector<SavedSearch>{{u"The second"_s, u"raw:FAM2"_s}}));
+             (std::vector<SavedSearch>{{u"The second"_s, u"raw contains \"FAM2\""_s}}));
     QTest::keyClick(find<QLineEdit>("filterLine"), Qt::Key_Escape);
     QVERIFY(waitForIdle());
     QCOMPARE(model()->rowCount(), 3);
@@ -1642,7 +1647,7 @@ void tst_MessageActions::savesSearches()
         if (action->text() == QLatin1String("The second"))
             action->trigger();
     }
-    QCOMPARE(m_browser->filterText(), u"raw:FAM2"_s);
+    QCOMPARE(m_browser->filterText(), u"raw contains \"FAM2\""_s);
     QVERIFY(waitForIdle());
     QCOMPARE(model()->rowCount(), 1);
 }

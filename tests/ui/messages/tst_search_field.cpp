@@ -3,7 +3,9 @@
 #include "engine/authoring/documents.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/adt_channel.h"
+#include "tests/ui/layout_flaws.h"
 #include "tests/ui/screens.h"
+#include "tests/ui/usability_flaws.h"
 #include "tests/ui/window_fixture.h"
 #include "ui/common/message_filter/choice_list.h"
 #include "ui/common/message_filter/filter_line.h"
@@ -18,7 +20,6 @@
 #include <QComboBox>
 #include <QLabel>
 #include <QPainter>
-#include <QSignalSpy>
 
 namespace tst_search_field {
 
@@ -63,8 +64,17 @@ class tst_SearchField : public QObject
     int found() const { return waitForIdle() ? m_browser->table()->messages()->rowCount() : -1; }
     void enter(const QString &text) const
     {
-        QTest::keyClicks(m_line, text);
-        QTest::keyClick(m_line, Qt::Key_Return);
+        for (const QChar letter : text) // The list of completions must leave the focus alone.
+            QTest::keyClicks(QApplication::focusWidget(), letter);
+        QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
+        comeBack();
+    }
+    // The offscreen platform does not reactivate the window after a popup.
+    void comeBack() const
+    {
+        (*m_window)->activateWindow();
+        m_line->setFocus();
+        QTRY_VERIFY(waitForIdle() && m_line->hasFocus());
     }
 
     static QListWidget *popup()
@@ -101,6 +111,13 @@ class tst_SearchField : public QObject
         QTest::keyClick(part("facets"), key);
     }
 
+    static QString flawsOf(QWidget &window)
+    {
+        return (layoutFlaws(window, LayoutCheck::Everything, {}) + accessibleNameFlaws(window)
+                + tabOrderFlaws(window))
+            .join(u"; "_s);
+    }
+
     // A popup is a window of its own.
     void keepScreenWithPopup(const QString &name) const
     {
@@ -111,6 +128,7 @@ class tst_SearchField : public QObject
         if (QWidget *open = QApplication::activePopupWidget())
             QPainter(&picture).drawPixmap((*m_window)->mapFromGlobal(open->pos()), open->grab());
         screen.setPixmap(picture);
+        screen.setFixedSize(picture.size());
         keepScreen(screen, name);
     }
 
@@ -123,9 +141,9 @@ class tst_SearchField : public QObject
 private Q_SLOTS:
     void initTestCase()
     {
-        useTheme();
         const bool isLarge = keepsScreens() && qEnvironmentVariable("MILLRACE_THEME") == u"dark";
         m_window = std::make_unique<ExampleWindow>(isLarge ? QSize(1920, 1080) : QSize(1280, 720));
+        useTheme();
         m_id = m_window->import(adtChannel(m_folder.path()));
         Engine &engine = m_window->engine();
         PropertyTree document = engine.channels().channelConfig(m_id)->document;
@@ -151,7 +169,7 @@ private Q_SLOTS:
         while (QWidget *open = QApplication::activePopupWidget())
             open->close();
         m_browser->setFilterText({});
-        m_line->setFocus();
+        comeBack();
         QCOMPARE(found(), 12);
     }
 
@@ -218,6 +236,7 @@ private Q_SLOTS:
 
         chipButtons().first()->click();
         keepScreenWithPopup(u"search-chip-form"_s);
+        QCOMPARE(flawsOf(*part("chipEditor")), QString());
         auto *selected = m_line->findChildren<QLineEdit *>(u"conditionValues"_s).last();
         selected->clear();
         QTest::keyClick(selected, Qt::Key_Return);
@@ -248,13 +267,14 @@ private Q_SLOTS:
     {
         const int oneRow = m_line->height();
         QStringList terms;
-        for (int field = 1; field <= 24; ++field)
-            terms += u"PID-%1 is not \"a long value\""_s.arg(field);
+        for (int number = 1; number <= 24; ++number)
+            terms += u"not \"a long text %1\""_s.arg(number);
         m_browser->setFilterText(terms.join(u' '));
         QCOMPARE(found(), 12);
         QVERIFY(m_line->height() < 2 * oneRow && part("moreChips")->isVisible());
         QVERIFY(m_line->rect().contains(chipButtons().last()->geometry()));
         keepScreenWithPopup(u"search-many-chips"_s);
+        QCOMPARE(flawsOf(**m_window), QString());
     }
 
     void aValueIsOfferedWithItsPlace()
@@ -276,6 +296,7 @@ private Q_SLOTS:
         QVERIFY(take(u"SOUTH*"_s));
         QCOMPARE(found(), 5);
 
+        comeBack();
         QTest::keyClicks(m_line, u"influenza"_s);
         QTRY_VERIFY(offer(u"Influenza A*"_s));
         QTest::keyClick(popup(), Qt::Key_Return);
@@ -334,6 +355,7 @@ private Q_SLOTS:
         QTRY_COMPARE(counts.at(1)->text(), u"6 found without it"_s);
         QCOMPARE(counts.at(0)->text(), u"2 found without it"_s);
         keepScreenWithPopup(u"search-no-result"_s);
+        QCOMPARE(flawsOf(**m_window), QString());
         part<QAbstractButton>("removeCondition")->click();
         QCOMPARE(found(), 2);
     }
@@ -342,12 +364,17 @@ private Q_SLOTS:
     {
         part<QAbstractButton>("allFields")->click();
         QVERIFY(waitForIdle());
-        const auto *values = part<QTreeWidget>("valueTable");
+        auto *values = part<QTreeWidget>("valueTable");
         part<QLineEdit>("fieldSearch")->setText(u"south"_s);
         QVERIFY(values->headerItem()->text(1).startsWith(u"Values of MSH-4"));
         keepScreenWithPopup(u"search-all-fields"_s);
         part<QLineEdit>("fieldSearch")->setText(u"nowhere"_s);
         QCOMPARE(values->topLevelItemCount(), 0);
+
+        part<QLineEdit>("fieldSearch")->setText(u"south"_s);
+        Q_EMIT values->itemClicked(values->topLevelItem(2), 1);
+        QCOMPARE(chips(), u"MSH-4 is empty"_s);
+        QCOMPARE(found(), 1);
     }
 
     void theListFollowsAResolutionFromElsewhere_data()
@@ -375,11 +402,7 @@ private Q_SLOTS:
             ResolveRequest request{.messages = {}, .note = u"Known"_s};
             request.messages.query.channelId = m_id;
             MessageService &service = m_window->engine().messages();
-            const QSignalSpy changed(&service, &MessageService::messagesChanged);
-            QVERIFY(await(service.resolve(request)) && waitForIdle());
-            QEXPECT_FAIL("", "resolve() does not emit messagesChanged()", Continue);
-            QVERIFY(!changed.isEmpty());
-            Q_EMIT service.messagesChanged({m_id});
+            QVERIFY(await(service.resolve(request)));
             QTRY_COMPARE(failures(), 0);
             request.action = ResolveRequest::Action::Reopen;
             QVERIFY(await(service.resolve(request)));

@@ -18,7 +18,7 @@ SearchCompleter::SearchCompleter(QLineEdit *field, const CompletionSource &sourc
 {
     m_pause.setSingleShot(true);
     m_pause.setInterval(std::chrono::milliseconds(80));
-    connect(&m_pause, &QTimer::timeout, this, &SearchCompleter::ask);
+    connect(&m_pause, &QTimer::timeout, this, [this] { ask(CountingEffort::Quick); });
     connect(field, &QLineEdit::textEdited, this, &SearchCompleter::followTyping);
     connect(m_list, &QAbstractItemView::clicked, this,
             [this](const QModelIndex &index) { choose(index.row()); });
@@ -75,18 +75,23 @@ void SearchCompleter::abandon()
     m_latest.discard();
 }
 
-void SearchCompleter::ask()
+void SearchCompleter::ask(CountingEffort effort)
 {
-    const std::optional<CompletionRequest> request = completionRequest(m_point, m_source.channel);
+    std::optional<CompletionRequest> request = completionRequest(m_point, m_source.channel);
     if (!request)
         return;
 
+    request->effort = effort;
     const auto answer = m_source.complete(*request);
     m_request = QFuture<void>(answer);
-    whenReady(this, answer, m_latest.start().guard([this](const Result<SearchCompletions> &found) {
-        m_found = found ? *found : SearchCompletions();
+    const auto take = [this, effort](const Result<SearchCompletions> &found) {
+        if (found || effort == CountingEffort::Quick)
+            m_found = found ? *found : SearchCompletions();
         showChoices();
-    }));
+        if (m_found.isPartial && effort == CountingEffort::Quick)
+            ask(CountingEffort::Thorough);
+    };
+    whenReady(this, answer, m_latest.start().guard(take));
 }
 
 void SearchCompleter::showChoices()

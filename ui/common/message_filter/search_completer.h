@@ -41,7 +41,7 @@ protected:
 
 private:
     void followTyping();
-    void ask();
+    void ask(CountingEffort effort);
     void abandon();
     void showChoices();
     void choose(int row);
