@@ -360,7 +360,7 @@ void tst_MessageWorkflows::searchesByField()
     QCOMPARE(found(u"PID-5.2=Sampleson"_s), 0);
     QCOMPARE(found(u"MSH-9=ADT^A01,ADT^A03"_s), 2);
     QCOMPARE(found(u"PID-5.1==sampleson"_s), 0);
-    QCOMPARE(found(u"PID-5.1!=Sampleson PID-6="_s), 4);
+    QCOMPARE(found(u"PID-5.1!=Sampleson PID-6 is empty"_s), 4);
 }
 
 void tst_MessageWorkflows::opensTheRejectingRule()
