@@ -257,7 +257,7 @@ void FacetPanel::showFieldMenu(const QString &field, const QPoint &position)
 void FacetPanel::choose(const QString &search)
 {
     m_chosenSearch = search;
-    m_line.runSearch(search);
+    m_line.runWithChips(search);
 }
 
 void FacetPanel::noteUse()
@@ -327,6 +327,7 @@ void FacetPanel::searchStarted()
         m_chosenSearch.reset();
     m_isCounted = m_hasResults = false;
     m_effort = CountingEffort::Quick;
+    m_isRefined = false;
     m_failure.clear();
     showGroups();
 }
@@ -368,7 +369,9 @@ FacetGroup FacetPanel::groupOf(const QString &subject) const
             ? tr("Any")
             : contentLabel(field.types.empty() ? ContentType::Raw : field.types.front());
         if (!field.connector.isEmpty())
-            group.title = tr("%1 to %2").arg(field.path, field.connector);
+            group.title = tr("%1 to %2")
+                              .arg(isMaskOn() ? maskedPath(field.path, maskedField) : field.path,
+                                   field.connector);
     }
 
     // A checked value stays although no message has it, so that it can be unchecked.
@@ -386,15 +389,17 @@ FacetGroup FacetPanel::groupOf(const QString &subject) const
         listed.insert(value.toCaseFolded());
         const auto counted = std::ranges::find(counts, value, &FacetCount::value);
         FacetRow row{value, facetValueText(subject, value), choice.stateOf(value)};
-        if (m_isCounted && isKnown && (counted != counts.end() || !facet->hasOtherValues))
-            row.messages = counted == counts.end() ? 0 : counted->messages;
+        if (m_isCounted && counted != counts.end()) {
+            row.messages = counted->messages;
+            row.isLowerBound = counted->isPartial;
+        }
         group.rows.push_back(row);
     }
 
     if (!m_failure.isEmpty())
         group.note = tr("Not counted: %1").arg(m_failure);
     else if (isKnown && facet->isPartial)
-        group.note = tr("Counted in the newest %1 only").arg(grouped(facet->messages));
+        group.note = tr("+ counts only the newest matches");
     else if (isKnown && facet->hasOtherValues)
         group.note = tr("Rarer values are not listed");
     return group;
@@ -410,7 +415,8 @@ void FacetPanel::showGroups()
 
 void FacetPanel::count()
 {
-    if (!m_needsCount || !m_hasResults || !m_body->isVisible())
+    const bool wasRefused = m_line.enteredSearch() != m_chips.line();
+    if (!m_needsCount || !m_hasResults || wasRefused || !m_body->isVisible())
         return;
 
     stopCounting();
@@ -420,7 +426,7 @@ void FacetPanel::count()
                                           : m_queriesOf(FacetChoice(m_chips, subject).others());
     };
     FacetRequest request{queriesFor(outcomeSubject), queriesFor(destinationSubject)};
-    request.effort = m_effort;
+    request.effort = std::exchange(m_effort, CountingEffort::Quick);
     for (const QString &field : fields()) {
         if (!m_closed.contains(field))
             request.fields.push_back({field, queriesFor(field)});
@@ -430,7 +436,8 @@ void FacetPanel::count()
     clock.start();
     const auto take = [this, request, clock](const Result<SearchFacets> &facets) {
         // In a busy channel, counting takes at most a tenth of the time.
-        m_pause.setInterval(std::max(leastCountPauseMillis, 10 * int(clock.elapsed())));
+        if (request.effort == CountingEffort::Quick)
+            m_pause.setInterval(std::max(leastCountPauseMillis, 10 * int(clock.elapsed())));
         m_failure = facets ? QString() : facets.error().message;
         m_isCounted = facets.ok();
         m_facets.clear();
@@ -442,7 +449,8 @@ void FacetPanel::count()
             m_facets.insert(request.fields.at(at).path, facets->fields[at]);
         showGroups();
 
-        if (m_effort == CountingEffort::Quick && std::ranges::any_of(m_facets, &Facet::isPartial)) {
+        // Once for each search, or a busy channel would be counted without end.
+        if (std::ranges::any_of(m_facets, &Facet::isPartial) && !std::exchange(m_isRefined, true)) {
             m_effort = CountingEffort::Thorough;
             m_needsCount = true;
             count();

@@ -87,7 +87,8 @@ private:
     QHash<QString, Facet> m_facets; ///< By subject. They keep the rows in place while outdated.
     QString m_failure;
     bool m_isCounted = false; ///< Whether m_facets belong to m_chips.
-    CountingEffort m_effort = CountingEffort::Quick; ///< Thorough once a count has been partial.
+    CountingEffort m_effort = CountingEffort::Quick; ///< Of the next count.
+    bool m_isRefined = false; ///< Whether a thorough count of this search has been started.
     bool m_hasResults = false;
     bool m_needsCount = false;
     QFuture<void> m_counting;

@@ -117,7 +117,7 @@ private:
                                            : QStyle::State_Off);
         paintCheckBox(cell.painter, &box);
 
-        const QString count = row.messages ? grouped(*row.messages) : QString();
+        const QString count = row.countText();
         const int right = cell.option.rect.right() - scaled(8, font);
         cell.draw(count, 0, right, font, Token::Text2, Qt::AlignRight);
         int textEnd = right - cell.option.fontMetrics.horizontalAdvance(count) - scaled(6, font);
@@ -133,6 +133,13 @@ private:
 
     const FacetView &m_view;
 };
+
+QString FacetRow::countText() const
+{
+    if (!messages)
+        return {};
+    return isLowerBound ? QString(grouped(*messages) + u'+') : grouped(*messages);
+}
 
 FacetView::FacetView(QWidget *parent) : QTreeWidget(parent)
 {
@@ -165,7 +172,7 @@ void FacetView::setGroups(std::vector<FacetGroup> groups)
         int next = 0;
         for (const FacetRow &row : group.rows) {
             QTreeWidgetItem *item = heading->child(next++);
-            describeFacetItem(item, row.text, row.messages ? grouped(*row.messages) : QString());
+            describeFacetItem(item, row.text, row.countText());
             item->setFlags(Qt::ItemIsEnabled);
             item->setCheckState(0,
                                 row.state == Included       ? Qt::Checked
@@ -204,7 +211,7 @@ QRect FacetView::sideButton(const QModelIndex &index) const
     QRect rect = visualRect(index);
     const FacetRow *row = rowAt(index);
     if (row) {
-        const int count = fontMetrics().horizontalAdvance(grouped(row->messages.value_or(0)));
+        const int count = fontMetrics().horizontalAdvance(row->countText());
         rect.setRight(rect.right() - std::max(count, scaled(28, this)) - scaled(10, this));
     }
     const QString text = row ? tr("not") : groupAt(index).stage;

@@ -14,6 +14,10 @@ struct FacetRow
     QString text;
     FacetChoice::State state = FacetChoice::State::Open;
     std::optional<qint64> messages = {}; ///< Nothing until they have been counted.
+    bool isLowerBound = false;
+
+    /// Returns a text such as "4,031+", or an empty one.
+    QString countText() const;
 };
 
 /// One facet, as it is shown.

@@ -116,7 +116,7 @@ SearchScopeButton *MessagesPage::addScopeButton(const ChannelId &channel)
     connect(m_browser, &MessageBrowser::searchStarted, button, showDestinations);
 
     connect(button, &SearchScopeButton::connectorTermChosen, this, [this](const QString &chosen) {
-        const SearchChips &chips = m_browser->chips();
+        const SearchChips chips(m_browser->filterText(), m_browser->chips().channel());
         if (chosen.isEmpty() && std::ranges::none_of(chips.terms(), choosesConnector))
             return;
 

@@ -74,6 +74,13 @@ bool arePartsOfOneItem(const FieldSelector &one, const FieldSelector &other)
     return shared - one.steps().begin() > (hasRoot ? 1 : 0) && std::prev(shared)->position <= 0;
 }
 
+// `is` compares the same value in OBX-3 and OBX-3.1.
+QString withoutFirstParts(QString field)
+{
+    static const QRegularExpression firstParts(uR"((?:\.1)+\z)"_s);
+    return field.remove(firstParts);
+}
+
 // With `where`, only such a test still says that the selected item exists.
 bool requiresValue(const WrittenComparison &comparison)
 {
@@ -125,9 +132,10 @@ std::optional<SearchTerm> mergedTerm(const SearchTerm &first, const SearchTerm &
     SearchTerm merged = testsFirst ? first : second;
     WrittenCondition key = (testsFirst ? second : first).condition;
     key.comparison.field = (testsFirst ? other : one).path;
-    const bool namesKeyAlready = std::ranges::count(merged.condition.where, key.comparison.field,
-                                                    &WrittenComparison::field)
-        > 0;
+    const auto namesKey = [&key](const WrittenComparison &selection) {
+        return withoutFirstParts(selection.field) == withoutFirstParts(key.comparison.field);
+    };
+    const bool namesKeyAlready = std::ranges::any_of(merged.condition.where, namesKey);
     const bool keySelectsOthers = !key.where.empty() && key.where != merged.condition.where;
     if (!requiresValue(merged.condition.comparison) || namesKeyAlready || keySelectsOthers)
         return std::nullopt;

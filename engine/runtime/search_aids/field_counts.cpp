@@ -212,6 +212,9 @@ Result<Facet> countFieldValues(const Context &context, const FieldCountRequest &
     Result<FieldCondition> filled = FieldCondition::parse(withTest(path, u"is not empty"_s));
     if (!filled || filled->testsWholeSegment() || isCredentialField(filled->field().toString()))
         return Facet();
+    const std::vector<FieldSelector::Step> &steps = filled->field().steps();
+    if (!steps.empty() && steps.back().name == u"*") // One of these may be a credential.
+        return Facet();
 
     // The delimiters between the parts of a value need not be the ones that were typed.
     static const QRegularExpression betweenWords(uR"([\s^&]+)"_s);

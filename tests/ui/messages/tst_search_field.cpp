@@ -338,6 +338,14 @@ private Q_SLOTS:
         keepScreenWithPopup(u"search-facets"_s);
     }
 
+    void aMenuKeepsWhatHasBeenTyped()
+    {
+        m_line->setText(u"MSH-4 is NORTH"_s);
+        m_line->addTerms(u"after:today"_s);
+        QCOMPARE(chips(), u"after:today | MSH-4 is NORTH"_s);
+        QCOMPARE(found(), 6);
+    }
+
     void foldedFacetsCountNothing()
     {
         part<QAbstractButton>("hideFacets")->click();

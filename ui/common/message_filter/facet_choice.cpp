@@ -23,6 +23,8 @@ FacetChoice::FacetChoice(const SearchChips &chips, QString subject)
     : m_chips(chips), m_subject(std::move(subject))
 {
     for (const SearchTerm &term : chips.terms()) {
+        if (!m_list && listsValues(term) && !term.excludes())
+            m_list = &term;
         if (!owns(term))
             continue;
         const QStringList texts = term.condition.comparison.texts();
@@ -32,14 +34,19 @@ FacetChoice::FacetChoice(const SearchChips &chips, QString subject)
     }
 }
 
+// Two lists must both hold, as for a repeating field, which one list could not say.
 bool FacetChoice::owns(const SearchTerm &term) const
 {
+    return &term == m_list || (listsValues(term) && term.excludes());
+}
+
+bool FacetChoice::listsValues(const SearchTerm &term) const
+{
     const WrittenComparison &comparison = term.condition.comparison;
-    const ConditionTest test = positiveOf(comparison.test);
-    const bool listsValues = test == ConditionTest::OneOf || test == ConditionTest::Exactly;
+    const bool isList = positiveOf(comparison.test) == ConditionTest::OneOf;
     const bool hasUsualQuantifier = comparison.quantifier.value_or(comparison.usualQuantifier())
         == comparison.usualQuantifier();
-    return term.isCondition() && term.kind != SearchTerm::Kind::Column && listsValues
+    return term.isCondition() && term.kind != SearchTerm::Kind::Column && isList
         && hasUsualQuantifier && term.condition.where.empty()
         && comparison.field.compare(m_subject, Qt::CaseInsensitive) == 0;
 }

@@ -28,11 +28,13 @@ public:
 
 private:
     bool owns(const SearchTerm &term) const;
+    bool listsValues(const SearchTerm &term) const;
     QString written(const QString &subject, const QStringList &included,
                     const QStringList &excluded) const;
 
     const SearchChips &m_chips;
     QString m_subject;
+    const SearchTerm *m_list = nullptr; ///< The chip with the included values.
     QStringList m_included;
     QStringList m_excluded;
 };

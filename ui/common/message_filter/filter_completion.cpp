@@ -258,7 +258,10 @@ CompletionPoint completionPoint(const QString &text, const ChannelConfig &channe
     for (const SearchTerm &term : terms | std::views::reverse) {
         if (term.kind != SearchTerm::Kind::Text || term.isQuoted)
             break;
-        start = term.start + term.length - int(term.text.size());
+        const int wordStart = int(text.indexOf(term.text, term.start + (term.isNegated ? 1 : 0)));
+        if (const bool hasKeyword = wordStart > term.start && !term.isNegated; hasKeyword)
+            return {};
+        start = wordStart;
         if (term.isNegated || term.followsAnd)
             break;
     }

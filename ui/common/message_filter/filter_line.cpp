@@ -87,7 +87,10 @@ void FilterLine::connectChips()
 void FilterLine::setChannel(const ChannelConfig &channel)
 {
     m_source.channel = channel;
+    const int count = m_chips.count();
     m_chips = {m_chips.line(), channel};
+    if (m_editor && m_chips.count() != count) // A new column has made a condition of some words.
+        m_editor->close();
     showChips();
     const bool showsRefusal = m_wasRefused && search() == m_entered;
     if (showsRefusal && filter().isValid()) // It names a column or connector of this channel.
@@ -159,9 +162,14 @@ void FilterLine::runSearch(const QString &line)
     Q_EMIT run();
 }
 
+void FilterLine::runWithChips(const QString &line)
+{
+    runSearch(SearchChips(line, m_source.channel).withTyped(text()));
+}
+
 void FilterLine::addTerms(const QString &terms)
 {
-    runSearch(withFilterTerms(m_chips.line(), terms, m_source.channel));
+    runWithChips(withFilterTerms(m_chips.line(), terms, m_source.channel));
 }
 
 void FilterLine::setChips(const QString &line)
@@ -176,7 +184,10 @@ void FilterLine::setChips(const QString &line)
 
 void FilterLine::replaceChip(int index, const QString &terms)
 {
+    const QString typed = text();
     runSearch(m_chips.replaced(index, terms));
+    if (text().isEmpty())
+        setText(typed);
 }
 
 void FilterLine::editChip(int index)
@@ -319,6 +330,7 @@ void FilterLine::takeBackLastChip()
 {
     const QString label = searchLabel(m_chips.terms().back());
     const QString typed = text();
+    m_completer->close();
     setChips(m_chips.replaced(m_chips.count() - 1, {}));
     setText(typed.isEmpty() ? label : label + u" and "_s + typed);
     setCursorPosition(int(label.size()));
@@ -384,7 +396,9 @@ void FilterLine::read()
         word.start = std::max(0, word.start - context);
     }
 
-    const QString problem = filter().problem();
+    QString problem = filter().problem();
+    if (isMaskOn() && !problem.isEmpty()) // It may quote what has been typed.
+        problem = tr("This search cannot be read. Turn Mask off to see why.");
     m_wasRefused = !problem.isEmpty() && (m_wasRefused || text().isEmpty());
     const QString before = std::exchange(m_problem, m_wasRefused ? problem : QString());
     setProperty("invalid", m_wasRefused);

@@ -48,6 +48,8 @@ public:
     void setSearch(const QString &line);
     /// Does the same, and emits run().
     void runSearch(const QString &line);
+    /// Like runSearch() with `line` in place of the chips, followed by what has been typed.
+    void runWithChips(const QString &line);
     /// Does what Enter does.
     void commit();
     /// Merges `terms` into the search, as withFilterTerms() does, and emits run().

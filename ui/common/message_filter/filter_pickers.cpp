@@ -25,12 +25,12 @@ struct FilterPickerTr
 bool limitsTime(const SearchTerm &term)
 {
     return term.hasKey(FilterKey::After) || term.hasKey(FilterKey::Before)
-        || term.hasKey(FilterKey::On);
+        || term.hasKey(FilterKey::On) || term.hasKey(FilterKey::Received);
 }
 
 void chooseTime(FilterLine *line, const QString &terms)
 {
-    line->runSearch(line->chips().replaced(limitsTime, terms));
+    line->runWithChips(line->chips().replaced(limitsTime, terms));
 }
 
 // Keeps the button's text and the menu's mark at the choice that the search has.

@@ -675,8 +675,11 @@ void ReprocessForm::refreshPlans()
         if (ticket.isStale() || !plans
             || std::ranges::equal(*plans, m_plans, {}, numbersOfPlan, numbersOfPlan))
             return;
-        if (m_previewing.isFinished())
+        // A preview runs scripts, so a queue that drains must not start one after another.
+        if (versionsOf(*plans) != versionsOf(m_plans)) {
+            m_latestPreview.discard();
             m_previews.reset();
+        }
         takePlans(*plans);
     };
     whenReady(this, m_refreshing, show);

@@ -631,8 +631,9 @@ void tst_MessageFilter::conditionsOnOneItemAreMerged()
     QCOMPARE(merged(u"PID-3.5=MR PID-3.1=7"_s), uR"(PID-3.1 is "7" where PID-3.5 is "MR")"_s);
     // As the tested part, a negation would also hold for a message without potassium.
     QCOMPARE(merged(u"OBX-3=K OBX-11!=X"_s), uR"(OBX-3 is "K" where OBX-11 is not "X")"_s);
-    for (const QString &line : {u"PID-5=a PID-8=F"_s, u"OBX-3=K OBX-3=NA"_s, u"$.a=1 $.b=2"_s,
-                                u"OBX-3=K sent:OBX-5=1"_s, u"OBX-3!=K OBX-5!=1"_s})
+    for (const QString &line :
+         {u"PID-5=a PID-8=F"_s, u"OBX-3=K OBX-3=NA"_s, u"$.a=1 $.b=2"_s, u"OBX-3=K sent:OBX-5=1"_s,
+          u"OBX-3.1=K OBX-5=140 where OBX-3=NA"_s, u"OBX-3!=K OBX-5!=1"_s})
         QCOMPARE(merged(line), QString());
 }
 

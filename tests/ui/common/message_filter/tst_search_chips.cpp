@@ -110,6 +110,18 @@ private Q_SLOTS:
         QCOMPARE(shown(FacetChoice({}, u"PV1-7"_s).with({}, Excluded)), u"PV1-7 is not empty"_s);
     }
 
+    void aFacetLeavesOtherConditionsOnItsFieldAlone()
+    {
+        const SearchChips chips(u"OBX-3=K OBX-3=NA OBX-3==Cl"_s, channel());
+        QCOMPARE(shown(FacetChoice(chips, u"OBX-3"_s).with(u"CA"_s, FacetChoice::State::Included)),
+                 u"OBX-3 is K, CA | OBX-3 is NA | OBX-3 is exactly Cl"_s);
+    }
+
+    void aNameWithACommaIsCompletedAsAWhole()
+    {
+        QCOMPARE(completionPoint(u"Doe, Ja"_s, {}).typed, u"Doe, Ja"_s);
+    }
+
     void completes_data()
     {
         QTest::addColumn<QString>("text");

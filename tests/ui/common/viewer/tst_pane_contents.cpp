@@ -84,8 +84,8 @@ void tst_PaneContents::sameFieldInEveryPane()
         [&] { m_panes->setMessage(other); }};
     for (const auto &end : endings) {
         for (const QString &value : {u"GIVEN"_s, u"000123"_s}) {
-            const auto at = int(text->toPlainText().indexOf(value));
-            text->showRange(at, at);
+            const auto found = int(text->toPlainText().indexOf(value));
+            text->showRange(found, found);
         }
         QCOMPARE(m_panes->fieldText(), u"PID-3.1"_s);
         end();
