@@ -45,6 +45,7 @@ struct Parts
             return false;
         ContentText *text = panes->pane(1)->text();
         const int position = int(text->toPlainText().indexOf(u"||FAM"_s)) + 2;
+        text->showRange(0, 0); // Only a caret that moves chooses a field.
         text->showRange(position, position);
         return true;
     }
@@ -207,11 +208,19 @@ private Q_SLOTS:
         for (int step = 1; step <= steps; ++step) {
             story += takeStep(random);
             QVERIFY(waitForIdle());
+            // A chosen field ends with its search. Going to a place may or may not start another.
+            const ChannelId page = m_window->page()->location().subject;
+            const bool keepsSearch = story.last().startsWith(u"select")
+                || story.last().startsWith(u"delete");
+            const bool hasMoved = story.last().startsWith(u"open") || story.last() == u"back";
+            if (!keepsSearch)
+                m_withField.remove(page);
+            if (hasMoved && Parts(**m_window).chooseField())
+                m_withField.insert(page);
             const QStringList found = differences();
             wrongSteps += !found.isEmpty();
             for (const QString &line : found)
                 story += u"    "_s + line;
-            const ChannelId page = m_window->page()->location().subject;
             if (!m_withField.contains(page) && Parts(**m_window).chooseField())
                 m_withField.insert(page);
         }

@@ -136,7 +136,7 @@ private Q_SLOTS:
         QVERIFY(person.click("reprocess") && person.click("group-delivered")
                 && person.click("jobStart"));
         QVERIFY(waitForIdle());
-        QCOMPARE(person.see<QLabel>("searchResult")->text(), u"2 found"_s);
+        QCOMPARE(person.see<QLabel>("searchResult")->text(), u"1, and 1 resent copy"_s);
         QCOMPARE(browser->shownMessage(), browser->table()->currentMessage());
 
         // The link leads to the message's own revision, although there is a newer one now.

@@ -83,6 +83,8 @@ QTreeWidget *createStatisticsTable(const QString &name, const QString &title,
 void fitStatisticsColumns(QTreeWidget *table)
 {
     for (int column = 0; column + 1 < table->columnCount(); ++column) {
+        if (table->header()->sectionResizeMode(column) == QHeaderView::Stretch)
+            continue;
         table->resizeColumnToContents(column);
         table->setColumnWidth(column, std::min(table->columnWidth(column), scaled(200, table)));
     }
@@ -161,6 +163,11 @@ FieldsView::FieldsView(QWidget *parent)
       m_values(createStatisticsTable(u"valueTable"_s, tr("Frequent values"),
                                      {tr("Messages"), tr("Frequent value"), tr("Meaning")}, {0}))
 {
+    // The texts share what the numbers leave, so that neither table scrolls sideways.
+    for (QTreeWidget *table : {m_fields, m_values}) {
+        table->header()->setSectionResizeMode(1, QHeaderView::Stretch);
+        table->header()->setSectionResizeMode(table->columnCount() - 1, QHeaderView::Stretch);
+    }
     auto *tables = new QSplitter;
     tables->addWidget(m_fields);
     tables->addWidget(m_values);

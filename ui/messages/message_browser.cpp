@@ -111,6 +111,18 @@ JobChannel jobChannelOf(ChannelService &service, const ChannelId &id)
     return channel;
 }
 
+// A condition on what was sent to one destination must not be shown beside another's content.
+std::vector<MetaDataId> destinationsToShow(const MessageQuery &query)
+{
+    std::vector<MetaDataId> destinations = query.destinations();
+    for (const ContentCondition &condition : query.allContents()) {
+        const MetaDataId named = condition.connector.value_or(sourceMetaDataId);
+        if (query.connectors.empty() && named != sourceMetaDataId)
+            destinations.push_back(named);
+    }
+    return destinations;
+}
+
 } // namespace
 
 MessageBrowser::MessageBrowser(ChannelService &channelService, DeploymentService &deploymentService,
@@ -1373,7 +1385,7 @@ void MessageBrowser::highlightMatches()
         m_panes->setSearchedDestinations({group->metaDataId});
     else
         m_panes->setSearchedDestinations(query == m_queries.end() ? std::vector<MetaDataId>()
-                                                                  : query->destinations());
+                                                                  : destinationsToShow(*query));
 }
 
 int MessageBrowser::rowsInView() const

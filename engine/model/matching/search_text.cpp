@@ -645,7 +645,7 @@ private:
             setProblem(term, unopenedGroupAt(start + int(text.lastIndexOf(u')'))));
         // This is the rest of an operator of another language, such as !== or =>.
         static const QRegularExpression operatorRest(uR"(\A(?:[=~]|[<>!][=<>!~]*\z))"_s);
-        if (!term.hasKey(FilterKey::Content) && text.contains(operatorRest)) {
+        if (!rules.isChecked && !term.hasKey(FilterKey::Content) && text.contains(operatorRest)) {
             setProblem(term,
                        {SearchTextTr::tr("The operators are =, ==, !=, <, <=, >, >=, ~ and !~. Put "
                                          "a value that begins like one in quotes"),

@@ -15,6 +15,7 @@ millrace_add_module(millrace_search_aids
         known_matches.cpp
         match_scan.cpp
         message_sample.cpp
+        named_comparisons.cpp
         subject_offers.cpp
         typed_text.cpp
         value_offers.cpp

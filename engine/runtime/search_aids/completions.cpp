@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/runtime/search_aids/completions.h"
 
+#include "engine/base/literals.h"
 #include "engine/model/matching/field_search.h"
+#include "engine/model/matching/field_stage.h"
 #include "engine/runtime/search_aids/field_counts.h"
 #include "engine/runtime/search_aids/field_offers.h"
+#include "engine/runtime/search_aids/named_comparisons.h"
 #include "engine/runtime/search_aids/subject_offers.h"
 #include "engine/runtime/search_aids/value_offers.h"
 
@@ -33,16 +36,18 @@ Result<Offers> valuesOfField(const Context &context, const FieldCountRequest &re
     ASSIGN_OR_RETURN(const Facet facet, countFieldValues(context, request, isOver));
     Offers offers;
     for (const FacetCount &count : facet.counts) {
-        if (count.value.isEmpty())
+        if (count.value.isEmpty() && (count.messages == 0 || !request.typed.isEmpty()))
             continue;
-        offers.push_back({{.text = count.value,
-                           .condition = fieldCondition(request.field, count.value),
-                           .place = request.field,
-                           .meaning = meaning,
-                           .field = barePath(request.field),
-                           .messages = count.messages,
-                           .isPartial = facet.isPartial},
-                          request.typed.fitOf(count.value)});
+        offers.push_back(
+            {{.text = count.value,
+              .condition = count.value.isEmpty() ? QString(request.field + u" is empty"_s)
+                                                 : fieldCondition(request.field, count.value),
+              .place = request.field,
+              .meaning = meaning,
+              .field = barePath(request.field),
+              .messages = count.messages,
+              .isPartial = facet.isPartial},
+             request.typed.fitOf(count.value)});
     }
     return offers;
 }
@@ -60,8 +65,9 @@ Offers bestOf(Offers offers)
     }
     std::ranges::stable_sort(offers, {}, [](const Offer &offer) {
         const SearchCompletion &completion = offer.completion;
+        const bool isOfLaterStage = !StagedField::parse(completion.condition).types.empty();
         return std::tuple(offer.fit, std::ranges::find(order, completion.kind) - order.begin(),
-                          completion.kind == Field ? 0 : -completion.messages);
+                          isOfLaterStage, completion.kind == Field ? 0 : -completion.messages);
     });
     offers.resize(std::min(offers.size(), maxCompletions));
     return offers;
@@ -196,6 +202,18 @@ private:
     bool m_hasMatches = false;
 };
 
+Result<Offers> offersForText(const Context &context, const Queries &queries, const TypedText &typed)
+{
+    if (const std::optional<NamedComparison> comparison = NamedComparison::of(typed.text())) {
+        const TypedText name(comparison->name);
+        ASSIGN_OR_RETURN(const Offers named, Completer(context, queries, name).offers());
+        ASSIGN_OR_RETURN(const Offers offers, comparison->offers(context, queries, named));
+        if (!offers.empty())
+            return offers;
+    }
+    return Completer(context, queries, typed).offers();
+}
+
 } // namespace
 
 Result<SearchCompletions> complete(const Context &context, const CompletionRequest &request)
@@ -203,7 +221,7 @@ Result<SearchCompletions> complete(const Context &context, const CompletionReque
     const TypedText typed(request.typed);
     ASSIGN_OR_RETURN(const Offers offers,
                      request.field.isEmpty()
-                         ? Completer(context, request.queries, typed).offers()
+                         ? offersForText(context, request.queries, typed)
                          : valuesOfField(context,
                                          {request.queries, request.field, typed, maxCompletions},
                                          fieldName(barePath(request.field)),

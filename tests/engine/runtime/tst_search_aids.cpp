@@ -249,6 +249,11 @@ private Q_SLOTS:
         QCOMPARE(offered(u"7w"_s, uR"(connector:"Public health" status:S)"_s),
                  Lines{R"(PV1-3.1 is "7W": 2)"});
 
+        QCOMPARE(offered(u"influenza contains det"_s),
+                 Lines{R"(OBX-5 contains "det" where OBX-3.2 is "Influenza A": 5)"});
+        QCOMPARE(offered(u"sending facility is south"_s).value(0), R"(MSH-4 is "south": 1)");
+        QVERIFY(offered({}, {}, u"MSH-4"_s).contains("MSH-4 is empty: 1"));
+
         QCOMPARE(offered(u"topsecret"_s), Lines());
         QCOMPARE(offered({}, {}, u"MSH-8"_s), Lines());
         QCOMPARE(offered(u"sou"_s, {}, u"MSH-4"_s), Lines{R"(MSH-4 is "SOUTH": 1)"});

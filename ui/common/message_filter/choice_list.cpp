@@ -24,7 +24,9 @@ constexpr int choiceRowHeight = 26;
 QStringList choiceCells(const FilterChoice &choice)
 {
     return {choice.title, choice.place, choice.meaning,
-            choice.messages ? grouped(*choice.messages) : QString()};
+            choice.messages
+                ? QString(grouped(*choice.messages) + (choice.isLowerBound ? u"+"_s : QString()))
+                : QString()};
 }
 
 } // namespace

@@ -177,12 +177,14 @@ std::vector<FilterChoice> storedChoices(const CompletionPoint &point,
         if (!isWantedAt(point, each) || (isMaskOn() && !staysUnderMask(each, source)))
             continue;
         FilterChoice choice{FilterChoice::Kind::Value,
-                            each.text.simplified(),
+                            each.text.isEmpty() ? FilterCompletionTr::tr("(no value)")
+                                                : each.text.simplified(),
                             each.place,
-                            each.meaning,
+                            each.meaning == each.text ? QString() : each.meaning,
                             each.text,
                             each.condition,
-                            each.messages};
+                            each.messages,
+                            each.isPartial};
         if (each.kind == SearchCompletion::Kind::Field) {
             choice.kind = FilterChoice::Kind::Subject;
             choice.word = each.condition;
@@ -200,7 +202,7 @@ QString storedHeading(const std::vector<FilterChoice> &choices, const SearchComp
     const QString kinds = fields == 0   ? FilterCompletionTr::tr("Values")
         : fields == std::ssize(choices) ? FilterCompletionTr::tr("Fields")
                                         : FilterCompletionTr::tr("Fields and values");
-    return (found.isPartial ? FilterCompletionTr::tr("%1, counted in the newest messages only")
+    return (found.isPartial ? FilterCompletionTr::tr("%1; + counts only the newest messages")
                             : FilterCompletionTr::tr("%1, in the messages found"))
         .arg(kinds);
 }

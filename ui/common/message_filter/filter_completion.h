@@ -54,6 +54,7 @@ struct FilterChoice
     /// For a Subject, with its operator. For a Value, the whole condition if it is known.
     QString inserted = {};
     std::optional<qint64> messages = {};
+    bool isLowerBound = false; ///< Older messages were not counted.
 
     bool operator==(const FilterChoice &) const = default;
 };

@@ -243,7 +243,7 @@ private Q_SLOTS:
         QCOMPARE(changes[0].kind, FieldChange::Kind::Missing);
         QCOMPARE(changes[0].inBaseline, 340);
         QCOMPARE(changes[0].comparedMessages, 12);
-        QCOMPARE(fieldChangeTerms(changes[0]), u"PV1-3="_s);
+        QCOMPARE(fieldChangeTerms(changes[0]), u"PV1-3 is empty"_s);
         QVERIFY(!isShownByBaseline(changes[0]) && isShownByBaseline(changes[1]));
     }
 
@@ -263,7 +263,7 @@ private Q_SLOTS:
         const auto changes = compareFields(feedOf({{50, a01 + "\rAL1|1"}, {50, a08}}),
                                            feedOf({{50, a01 + "\rAL1|1"}, {50, a08 + "\rAL1|1"}}));
         QCOMPARE(rowsOf(changes), QStringList{u"AL1"_s});
-        QCOMPARE(fieldChangeTerms(changes[0]), u"MSH-9==ADT^A08 AL1-1!="_s);
+        QCOMPARE(fieldChangeTerms(changes[0]), u"MSH-9==ADT^A08 AL1-1 is not empty"_s);
     }
 
     void anEmptySideDiffersInNothing()
