@@ -205,6 +205,16 @@ FieldsView::FieldsView(QWidget *parent)
     });
 }
 
+// Beside a form, only the names and values have room.
+void FieldsView::resizeEvent(QResizeEvent *)
+{
+    const bool isNarrow = width() < scaled(900, this);
+    constexpr std::array detailColumns{3, 4, 5};
+    for (const int column : detailColumns)
+        m_fields->setColumnHidden(column, isNarrow);
+    m_values->setColumnHidden(m_values->columnCount() - 1, isNarrow);
+}
+
 QWidget *FieldsView::makeHeading()
 {
     m_types->setObjectName(u"messageTypes"_s);

@@ -38,6 +38,9 @@ Q_SIGNALS:
     /// The result of request() has changed.
     void requestChanged();
 
+protected:
+    void resizeEvent(QResizeEvent *) override;
+
 private:
     enum class Comparison { None, Periods, Outcomes };
 
