@@ -247,7 +247,7 @@ QString unknownSubjectProblem(const QString &text, const ChannelConfig &channel)
 
     const QString name = leadingNameOf(text);
     const std::optional<WrittenOperator> op = conditionOperatorAt(text, name.size());
-    const bool isEquation = op && op->spelling.contains(u'=') && !isOrdering(op->test);
+    const bool isEquation = op && op->spelling.contains(u'=');
     return isEquation ? unknownNameProblem(name, channel) : foreignLabelProblem(text);
 }
 

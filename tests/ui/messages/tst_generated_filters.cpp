@@ -4,8 +4,8 @@
 // out the largest channels, which have dozens of similar destinations; MILLRACE_NIGHTLY=1 does not.
 #include "engine/base/literals.h"
 #include "engine/model/matching/field_stage.h"
-#include "engine/model/matching/search_text.h"
 #include "engine/model/matching/message_filter.h"
+#include "engine/model/matching/search_text.h"
 #include "engine/services/engine.h"
 #include "engine/store/sql_message_store.h"
 #include "tests/support/idle.h"
@@ -171,7 +171,8 @@ private:
         if (m_searched.contains(key))
             return;
         m_searched.insert(key);
-        const MessageFilter filter = parseMessageFilter(withFilterTerms({}, terms, channel), channel);
+        const MessageFilter filter = parseMessageFilter(withFilterTerms({}, terms, channel),
+                                                        channel);
         MessageQuery query = filter.query(channel.id);
         query.ids = {id};
         const Result<MessagePage> page = m_engine->messages().findMessages(query).result();

@@ -185,6 +185,12 @@ std::vector<FilterChoice> storedChoices(const CompletionPoint &point,
                             each.condition,
                             each.messages,
                             each.isPartial};
+        // The engine has counted equal values, which says nothing about `< 130`.
+        const bool hasOtherTest = point.term
+            && (point.term->isNegated
+                || point.term->condition.comparison.test != ConditionTest::OneOf);
+        if (hasOtherTest || (each.isPartial && each.messages == 0))
+            choice.messages.reset();
         if (each.kind == SearchCompletion::Kind::Field) {
             choice.kind = FilterChoice::Kind::Subject;
             choice.word = each.condition;

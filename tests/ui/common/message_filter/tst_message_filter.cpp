@@ -348,6 +348,7 @@ void tst_MessageFilter::reportsErrors_data()
     row("OBX-5 > 6 where status:E", "After “where”");
     row("OBX-5 where OBX-3 is K", "whole condition before");
     row("foo = 1", "is no keyword");
+    row("minutes >= 45", "$.minutes");
     row("OBX-5 > 6 where OBX-3 is K or OBX-3 is NA", "Put parentheses around");
     for (const char *foreign : {"PID-8 !== \"F\"", "PID-8 ===F", "PID-8 =~ F", "OBX-5 => 6"})
         row(foreign, "The operators are");

@@ -178,6 +178,7 @@ private Q_SLOTS:
                                      .condition = uR"(OBX-5.2 is "Detected" where OBX-3 is "K")"_s};
         const std::vector<FilterChoice> choices = filterChoices(point, {}, {{value}, true});
         QVERIFY(choices.at(0).title.contains(u"newest"));
+        QVERIFY(!choices.at(1).messages);
         QCOMPARE(shown(completedSearch(text, point, choices.at(1), {})),
                  u"OBX-5.2 is not Detected where OBX-3 is K"_s);
     }
