@@ -38,6 +38,7 @@ def takes_what_a_channel_has_appended(box, folder):
     box.serve(folder.writer(outputAppend=True, host=folder.root / "in"), folder.reader())
     for count, text in enumerate(["a=1", "a=2"], 1):
         box.send_all("writer", [text])
+        box.wait_for("writer", sent=count)  # Its queue writes the file later.
         until(lambda: not folder.names(), "the file to be deleted")
         expect([each for each in files.received(box) if each], ["a=1", "a=2"][:count])
 
