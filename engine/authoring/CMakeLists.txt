@@ -56,25 +56,34 @@ millrace_add_module(millrace_authoring
         mapping/condition_code.cpp
         mapping/conditions.cpp
         mapping/csv_rows.cpp
+        mapping/date_formats.cpp
         mapping/drop_planner.cpp
         mapping/edits.cpp
+        mapping/fhir_rows.cpp
         mapping/field_rule.cpp
-        mapping/former_rule_code.cpp
         mapping/functions_step.cpp
         mapping/hl7_messages.cpp
         mapping/inputs.cpp
         mapping/lookup_files.cpp
         mapping/matched_items.cpp
-        mapping/missed_segments.cpp
+        mapping/migration/earlier_functions.cpp
+        mapping/migration/earlier_rows.cpp
+        mapping/migration/missed_segments.cpp
+        mapping/migration/table_update.cpp
+        mapping/migration/earlier_conditions.cpp
+        mapping/migration/earlier_rules.cpp
         mapping/own_segments.cpp
         mapping/plain_steps.cpp
+        mapping/row_data.cpp
         mapping/row_reader.cpp
         mapping/row_text.cpp
         mapping/row_writer.cpp
         mapping/scope.cpp
+        mapping/script_patterns.cpp
         mapping/script_text.cpp
         mapping/several_values.cpp
         mapping/steps.cpp
+        mapping/stored_data.cpp
         mapping/table.cpp
         mapping/table_problems.cpp
         mapping/template_items.cpp
@@ -83,16 +92,22 @@ millrace_add_module(millrace_authoring
         new_channel.cpp
         patient_fields.cpp
         rule_label.cpp
+        samples/case_runs.cpp
         samples/hl7_problems.cpp
-        samples/hl7_variations.cpp
+        samples/node_case_editor.cpp
+        samples/read_fields.cpp
         samples/sample_format.cpp
+        samples/sample_trait.cpp
         samples/sample_verdict.cpp
+        samples/segment_case_editor.cpp
         samples/shape_census.cpp
+        samples/step_cases.cpp
         schema_file.cpp
         scripts.cpp
         sent_content.cpp
         sent_request.cpp
         starting_values.cpp
+        template_values.cpp
         text_file.cpp
         variable_rename.cpp
         windows_paths.cpp

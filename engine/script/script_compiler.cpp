@@ -28,11 +28,11 @@ bool isOnlyForms(const ScriptElement &element)
     return !hasOwnScript(element) && std::ranges::all_of(childElements(element), isOnlyForms);
 }
 
-// Lets host/table_checks.js watch the functions of a mapping table, before they look at the
-// message. No line moves.
+// Lets host/table_checks.js watch the functions of a mapping table from an earlier version, before
+// they look at the message. No line moves.
 QByteArray withTableWatch(QByteArray code)
 {
-    if (!definesTableFunctions(code))
+    if (!definesTableFunctions(code) || !code.contains("\nvar Mapping = "))
         return code;
     const QByteArray call = "__steps.watchTable(Mapping, msg, sourceMap); ";
     const qsizetype firstUse = code.lastIndexOf("\nMapping.inbound.expectTitles(");

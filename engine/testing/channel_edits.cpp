@@ -14,7 +14,8 @@ namespace {
 int startOfRow(const QByteArray &script, int line)
 {
     const QByteArrayList lines = script.split('\n');
-    while (line > 1 && !lines.value(line - 1).startsWith("Mapping.row = "))
+    while (line > 1 && !lines.value(line - 1).startsWith("MappingTable.row = ")
+           && !lines.value(line - 1).startsWith("Mapping.row = "))
         --line;
     return line;
 }

@@ -22,7 +22,9 @@ ExitCode validateFhir(const CommandLine &line)
         for (const fhir::Problem &problem : problems)
             printText(printable(u"%1: %2"_s.arg(file, problem.sentence())));
         if (problems.empty())
-            printText(u"%1: valid; profiles and invariants were not checked"_s.arg(file));
+            printText(
+                u"%1: valid; profiles, terminology and the resources' own rules were not checked"_s
+                    .arg(file));
         else
             code = ExitCode::Failed;
     }
@@ -35,8 +37,9 @@ void addFhirCommands(CommandList &list)
 {
     list.add(Topic::Test, "validate-fhir", validateFhir, "Check FHIR R4 resources in JSON files",
              fileList)
-        .footer("Checks structure, cardinality, choice types, formats and required value sets.\n"
-                "Profiles and invariants are not checked. Exits with 1 if a file is invalid.")
+        .footer(
+            "Checks structure, cardinality, choice types, formats, required value sets, and the\n"
+            "invariants of the data types and of Bundle. Exits with 1 if a file is invalid.")
         .example("validate-fhir patient.json");
 }
 

@@ -87,32 +87,65 @@ std::optional<Qualifier> qualifierLike(const Condition &condition, const Path &f
     if (!isOneCode)
         return std::nullopt;
     return qualifierFor(field, condition.subject.field,
-                        Qualifier{.values = condition.values, .meaning = condition.meaning});
+                        Qualifier{.values = condition.values, .letterCase = condition.letterCase});
 }
 
-Result<void> selectTestedItem(Source &source, const Assignment &assignment, const Table &table)
+Result<void> selectTestedItem(Source &source, const Condition &condition,
+                              const Assignment &assignment, const Table &table)
 {
-    const Path &tested = assignment.condition->subject.field;
+    const Path &tested = condition.subject.field;
     const bool isHl7 = table.inbound.kind == Format::Kind::Hl7;
     const size_t own = std::max(boundLength(tested), ownPartsOfCondition(assignment));
     const Path list = isHl7 ? sharedOpenList(source.field, tested, ownPartsOfCondition(assignment))
                             : Path();
     const bool sharesItem = isHl7 ? !list.empty() : sharedLength(source.field, tested) > own;
     const bool onlySkipsEmpty = startsWith(source.field, tested)
-        && assignment.condition->values == QStringList(QString());
-    if (!sharesItem || source.pick != Source::Pick::Unchosen || onlySkipsEmpty
+        && condition.values == QStringList(QString());
+    if (!sharesItem || source.pick != Source::Pick::Usual || source.where || onlySkipsEmpty
         || !takesPick(source, assignment, table))
         return {};
 
-    if (const auto qualifier = qualifierLike(*assignment.condition, source.field)) {
-        source.pick = Source::Pick::MatchOrNone;
-        source.qualifier = *qualifier;
+    if (const auto qualifier = qualifierLike(condition, source.field)) {
+        source.where = qualifier;
+        source.isMatchOptional = true;
     } else if (isHl7) {
         return Error{ErrorCode::Invalid,
                      u"The source stands for each %1. Put the row into a loop to test them one by "
                      "one."_s.arg(fieldText(list, table.inbound, FirstItem::Named))};
     }
     return {};
+}
+
+Path inOwnTestedItem(Path field, const Assignment &assignment, const Table &table)
+{
+    const Format::Kind kind = table.inbound.kind;
+    if (table.isInPlace && !assignment.target.empty()) {
+        const Path target = explicitTarget(assignment, table);
+        field = inItemsOf(field, target, kind);
+        if (kind == Format::Kind::Hl7 && assignment.isRemoval())
+            field = throughOwnOrder(field, target);
+        if (sharedLength(field, target) > 0)
+            return field;
+    }
+    for (const Source &source : assignment.sources)
+        field = inItemsOf(field, source.field, kind);
+    return field;
+}
+
+// One matching inbound item would otherwise remove all outbound ones.
+Result<void> checkRemovalFromTemplate(const Path &tested, const Path &target, const Table &table)
+{
+    if (table.isInPlace || table.inbound.kind != table.outbound.kind)
+        return {};
+    const Path alike = inItemsOf(tested, target, table.inbound.kind);
+    const bool testsSameList = table.inbound.kind == Format::Kind::Hl7
+        ? !sharedOpenList(alike, target).empty()
+        : startsWith(alike, target) && alike != target;
+    if (!testsSameList || boundLength(tested) > 0)
+        return {};
+    return Error{ErrorCode::Invalid,
+                 u"A condition tests the inbound message. To leave items out of a template, give "
+                 "their loop the condition."_s};
 }
 
 } // namespace
@@ -162,7 +195,9 @@ Path testedList(const Assignment &removal, const Table &table)
     if (!removal.isRemoval() || !removal.condition || !table.isInPlace)
         return {};
     const Path &target = removal.target;
-    size_t length = sharedLength(target, removal.condition->subject.field);
+    size_t length = 0;
+    for (const Condition *condition : partsOf(removal.condition))
+        length = std::max(length, sharedLength(target, condition->subject.field));
     if (length > 0 && target[length - 1].name.startsWith(u'@'))
         --length;
     return length > boundLength(target) ? firstParts(target, length) : Path();
@@ -170,29 +205,22 @@ Path testedList(const Assignment &removal, const Table &table)
 
 size_t ownPartsOfCondition(const Assignment &assignment)
 {
-    const bool testsOwnSegment = assignment.isForEverySegment && assignment.condition
-        && segmentCount(assignment.condition->subject.field) == 1
-        && assignment.condition->subject.field.front() == assignment.target.front();
-    return testsOwnSegment ? 1 : 0;
+    const auto testsOwnSegment = [&assignment](const Condition *condition) {
+        const Path &field = condition->subject.field;
+        return segmentCount(field) == 1 && field.front() == assignment.target.front();
+    };
+    return assignment.isForEverySegment
+            && std::ranges::any_of(partsOf(assignment.condition), testsOwnSegment)
+        ? 1
+        : 0;
 }
 
 Assignment withOwnItemTested(Assignment assignment, const Table &table)
 {
-    if (!assignment.condition || assignment.condition->subject.field.empty())
-        return assignment;
-
-    Path &field = assignment.condition->subject.field;
-    const Format::Kind kind = table.inbound.kind;
-    if (table.isInPlace && !assignment.target.empty()) {
-        const Path target = explicitTarget(assignment, table);
-        field = inItemsOf(field, target, kind);
-        if (kind == Format::Kind::Hl7 && assignment.isRemoval())
-            field = throughOwnOrder(field, target);
-        if (sharedLength(field, target) > 0)
-            return assignment;
+    for (Condition *condition : partsOf(assignment.condition)) {
+        if (Path &field = condition->subject.field; !field.empty())
+            field = inOwnTestedItem(field, assignment, table);
     }
-    for (const Source &source : assignment.sources)
-        field = inItemsOf(field, source.field, kind);
     return assignment;
 }
 
@@ -200,36 +228,30 @@ Result<Assignment> withCondition(Assignment assignment, const std::optional<Cond
                                  const Table &table)
 {
     for (Source &source : assignment.sources) {
-        const bool cameWithCondition = assignment.condition
-            && source.pick == Source::Pick::MatchOrNone
-            && qualifierLike(*assignment.condition, source.field) == source.qualifier;
+        const auto gaveWhere = [&source](const Condition *part) {
+            return qualifierLike(*part, source.field) == source.where;
+        };
+        const bool cameWithCondition = source.isMatchOptional
+            && std::ranges::any_of(partsOf(assignment.condition), gaveWhere);
         if (cameWithCondition && condition)
             source = {source.kind, source.field};
     }
 
     assignment.condition = condition;
-    if (!condition || condition->subject.field.empty())
+    const auto testsField = [](const Condition *part) { return !part->subject.field.empty(); };
+    if (std::ranges::none_of(partsOf(condition), testsField))
         return assignment;
     assignment = withOwnItemTested(withOwnSegments(std::move(assignment), table), table);
 
-    // One matching inbound item would otherwise remove all outbound ones.
-    const Path &tested = assignment.condition->subject.field;
-    if (assignment.isRemoval() && !table.isInPlace && table.inbound.kind == table.outbound.kind) {
-        const bool isHl7 = table.inbound.kind == Format::Kind::Hl7;
-        const Path &target = assignment.target;
-        const Path alike = inItemsOf(tested, target, table.inbound.kind);
-        const bool testsSameList = isHl7 ? !sharedOpenList(alike, target).empty()
-                                         : startsWith(alike, target) && alike != target;
-        if (testsSameList && boundLength(tested) == 0) {
-            return Error{
-                ErrorCode::Invalid,
-                u"A condition tests the inbound message. To leave items out of a template, "
-                "give their loop the condition."_s};
-        }
+    for (const Condition *part : partsOf(assignment.condition)) {
+        if (!testsField(part))
+            continue;
+        if (assignment.isRemoval())
+            RETURN_IF_ERROR(
+                checkRemovalFromTemplate(part->subject.field, assignment.target, table));
+        for (Source &source : assignment.sources)
+            RETURN_IF_ERROR(selectTestedItem(source, *part, assignment, table));
     }
-
-    for (Source &source : assignment.sources)
-        RETURN_IF_ERROR(selectTestedItem(source, assignment, table));
     return withOwnSegments(std::move(assignment), table);
 }
 

@@ -13,7 +13,6 @@ namespace millrace::authoring::mapping {
 Quantifier usualQuantifier(Condition::Test test, const QStringList &values);
 
 /// Returns the path of the first subcomponent of an HL7 field or component, and any other as it is.
-/// That is what a condition of the Former meaning compares.
 Path firstTextOf(Path field, Format::Kind kind);
 
 /// Returns the number of parts of `field` that lead to the items which a `where` on `key` selects.

@@ -35,12 +35,13 @@ void renameColumns(std::vector<Row> &rows, const Table &table, const QStringList
             assignment && row.isGenerated) {
             for (Source &source : assignment->sources)
                 rename(source.field);
-            if (assignment->condition)
-                rename(assignment->condition->subject.field);
+            for (auto *condition : partsOf(assignment->condition))
+                rename(condition->subject.field);
             if (table.isInPlace)
                 rename(assignment->target);
-        } else if (auto *loop = std::get_if<Loop>(&row.content); loop && loop->condition) {
-            rename(loop->condition->subject.field);
+        } else if (auto *loop = std::get_if<Loop>(&row.content)) {
+            for (auto *condition : partsOf(loop->condition))
+                rename(condition->subject.field);
         }
     }
 }
@@ -121,12 +122,13 @@ void collectUsedColumns(const std::vector<Row> &rows, const Table &table, QStrin
         collectUsedColumns(row.rows, table, names);
         if (const auto *assignment = std::get_if<Assignment>(&row.content)) {
             std::ranges::for_each(assignment->sources, add, &Source::field);
-            if (assignment->condition)
-                add(assignment->condition->subject.field);
+            for (auto *condition : partsOf(assignment->condition))
+                add(condition->subject.field);
             if (table.isInPlace)
                 add(assignment->target);
-        } else if (const auto *loop = std::get_if<Loop>(&row.content); loop && loop->condition) {
-            add(loop->condition->subject.field);
+        } else if (const auto *loop = std::get_if<Loop>(&row.content)) {
+            for (auto *condition : partsOf(loop->condition))
+                add(condition->subject.field);
         }
     }
 }

@@ -81,6 +81,21 @@ bool isInOneOfSeveralSegments(const Assignment &assignment, const Table &table)
     return !levels.empty() && levels.front() < segmentCount(assignment.target);
 }
 
+// The new segments would go to the end of their list, and not after the items that they are for.
+bool addsSegmentsInPlace(const Loop &loop, const Table &table)
+{
+    const bool hasSegments = table.inbound.kind == Format::Kind::Hl7 || isX12(table.inbound);
+    return table.isInPlace && hasSegments && !loop.target.empty()
+        && segmentCount(loop.target) == loop.target.size();
+}
+
+// Such a row of JSON waits for a value. See TemplateValue::typedField.
+bool onlyEmptiesTemplate(const Assignment &row, const Assignment &next, const Table &table)
+{
+    return !table.isInPlace && table.outbound.kind == Format::Kind::Json
+        && row == Assignment{next.target, {Source()}};
+}
+
 // The lists that new loops read, and those that the innermost of these loops fill.
 struct LoopLevels
 {
@@ -545,6 +560,12 @@ void DropPlanner::addLoops(const RowPath &parent, const Path &source, const Loop
             loop.target = firstParts(written, level + 1);
             if (m_table.isInPlace && loop.target == loop.source)
                 loop.target.clear();
+            if (addsSegmentsInPlace(loop, m_table)) {
+                m_error = Error{ErrorCode::Invalid,
+                                u"Without a template, a loop cannot add segments. Choose Add, and "
+                                "then \"Insert or replace a segment\"."_s};
+                return;
+            }
         }
     }
 
@@ -619,7 +640,8 @@ void DropPlanner::add(DropChoice choice, const RowPath &loop, size_t position,
         const std::optional<MatchedItems> taken = matchedItems(*other, m_table);
         if (taken && !(matched && taken->hasConditionOf(matched->source)))
             continue;
-        choice.overwrites |= overlaps(assignment, *other, m_table.targetFormat());
+        choice.overwrites |= overlaps(assignment, *other, m_table.targetFormat())
+            && !onlyEmptiesTemplate(*other, assignment, m_table);
         if (withoutFirstIndexes(other->target) == withoutFirstIndexes(assignment.target)
             && overlaps(assignment, *other, m_table.targetFormat()))
             replaced = at;

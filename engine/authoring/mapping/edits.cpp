@@ -99,14 +99,14 @@ QString handwrittenCode(const Row &row)
     std::vector<Source> sources;
     QString code;
     if (const auto *loop = std::get_if<Loop>(&row.content)) {
-        if (loop->condition)
-            sources = {loop->condition->subject};
+        for (auto *condition : partsOf(loop->condition))
+            sources.push_back(condition->subject);
     } else if (!row.isGenerated && !row.step.name.isEmpty()) {
         return settingsText(row.step);
     } else if (const auto *assignment = std::get_if<Assignment>(&row.content)) {
         sources = assignment->sources;
-        if (assignment->condition)
-            sources.push_back(assignment->condition->subject);
+        for (auto *condition : partsOf(assignment->condition))
+            sources.push_back(condition->subject);
         for (const Conversion &conversion : assignment->conversions) {
             if (conversion.kind == Conversion::Kind::Expression)
                 code += conversion.expression + u'\n';

@@ -1,61 +1,85 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The functions that the steps of a mapping table call. Those that a transformer uses are copied
 // into its first step, so they must also run in OIE: use only ECMAScript 5 and E4X. Each paragraph
-// defines one member of Mapping, and may use only those before it. Lines between "//if" and "//end"
-// are left out unless the table has what they name; see functions_step.cpp.
-// In code that runs for each value, avoid ==, typeof and +, which E4X makes slower. Never pass a
-// built-in such as String as a value: Millrace would then check each assignment of the transformer.
-// The layout is for the readers of those steps.
+// defines one member of MappingTable, and may use only those before it. Lines between "//if" and
+// "//end" are left out unless the table has what they name; see functions_step.cpp. In code that
+// runs for each value, avoid ==, typeof and +, which E4X makes slower. Never pass a built-in such
+// as String as a value: Millrace would then check each assignment of the transformer. The layout is
+// for the readers of those steps.
 // clang-format off
 
 // The row that is running, which errors and warnings name.
-Mapping.row = '';
+MappingTable.row = '';
 
 // Fails the message.
-Mapping.fail = function(text) {
-    throw (Mapping.row && Mapping.row + ': ') + text;
+MappingTable.fail = function(text) {
+    throw (MappingTable.row && MappingTable.row + ': ') + text;
 };
 
 // Stores a warning with the message in Millrace, and logs it in OIE.
-Mapping.warn = function(code, text, value) {
-    text = (Mapping.row && Mapping.row + ': ') + text;
-    return typeof __steps === 'object' ? __steps.warn(text, code, value) : logger.warn(text);
+MappingTable.warn = function(code, text, value) {
+    if (typeof __steps === 'object' && __steps.report)
+        __steps.report(code, MappingTable.row, text, value);
+    else
+        logger.warn((MappingTable.row && MappingTable.row + ': ') + text);
+};
+
+// Keeps a wrong value from being sent. In Millrace, the level of `code` fails the destinations,
+// and the output is still stored. In OIE, the transformer fails.
+MappingTable.refuse = function(code, text, value) {
+    if (typeof __steps === 'object' && __steps.report)
+        __steps.report(code, MappingTable.row, text, value);
+    else
+        MappingTable.fail(text);
+};
+
+// Lets Millrace skip a caption above the header of CSV, and notice rows that lack a cell.
+MappingTable.watchRows = function() {
+    if (typeof __steps === 'object' && __steps.watchRows)
+        __steps.watchRows(MappingTable, msg, sourceMap);
+};
+
+// Returns whether the value of a condition in JavaScript counts as true, as a text. XML and Java's
+// false are objects, and so would always count.
+MappingTable.verdict = function(value) {
+    var isObject = typeof value === 'xml' || (typeof value === 'object' && value !== null && !Array.isArray(value));
+    return String(isObject ? String(value) !== '' && String(value) !== 'false' : Boolean(value));
 };
 
 // A script reads HL7 with its escape sequences, but a row takes each value as text.
-Mapping.checkEscapes = function(text) {
+MappingTable.checkEscapes = function(text) {
     if (text.indexOf('\\') >= 0 && /\\([FSTREHN]|\.(br|sp|in|ti|sk|ce|fi|nf)[ +\d-]*|[XCM]([0-9A-F]{2})+)\\/.test(text))
-        Mapping.warn('flattened-value', 'The value has an escape sequence of HL7, which was written as ordinary text.');
+        MappingTable.warn('flattened-value', 'The value has an escape sequence of HL7, which was written as ordinary text.');
 };
 
 // Stands in for String as a callback.
-Mapping.stringOf = function(value) { return String(value); };
+MappingTable.stringOf = function(value) { return String(value); };
 
 // Returns any value as a string.
-Mapping.text = function(value) {
+MappingTable.text = function(value) {
     var text = value === undefined || value === null ? '' : String(value);
     //if hl7
-    if (Mapping.row !== '' && Mapping.row.charAt(0) !== '$') // A variable may be meant for a script.
-        Mapping.checkEscapes(text);
+    if (MappingTable.row !== '' && MappingTable.row.charAt(0) !== '$') // A variable may be meant for a script.
+        MappingTable.checkEscapes(text);
     //end
     return text;
 };
 
 // Returns the text of a value that a script has read from the inbound HL7 message, as a row reads it.
-Mapping.unescape = function(value) {
+MappingTable.unescape = function(value) {
     var text = value === undefined || value === null ? '' : String(value);
-    return Mapping.inbound.unescape ? Mapping.inbound.unescape(text, msg) : text;
+    return MappingTable.inbound.unescape ? MappingTable.inbound.unescape(text, msg) : text;
 };
 
 // The value that was last found to need no care, which saves looking at it again.
-Mapping.simple = '';
+MappingTable.simple = '';
 
 // On its way through a row, a value has the noncharacters U+FDD0, U+FDD1 and U+FDD2 between its
 // repetitions, components and subcomponents, and U+FDD3 around HL7's formatting, as in \H\.
 // U+FDD5 is between values that have become lines, so that each is still converted by itself.
 // This returns it with line breaks, ^, & and \ instead.
-Mapping.plain = function(value) {
-    if (value === Mapping.simple || typeof value !== 'string' || !/[\ufdd0-\ufdd3\ufdd5]/.test(value))
+MappingTable.plain = function(value) {
+    if (value === MappingTable.simple || typeof value !== 'string' || !/[\ufdd0-\ufdd3\ufdd5]/.test(value))
         return value;
     return value.replace(/^\ufdd0+|\ufdd0+$/g, '').replace(/[\ufdd0-\ufdd3\ufdd5]/g, function(mark) {
         return '\n^&\\ \n'.charAt(mark.charCodeAt(0) - 0xfdd0);
@@ -63,21 +87,21 @@ Mapping.plain = function(value) {
 };
 
 // Returns the value that has these repetitions.
-Mapping.repetitions = function(texts) {
+MappingTable.repetitions = function(texts) {
     return texts.join('') === '' ? '' : texts.join('\ufdd0');
 };
 
 // Ends a row that sets a variable, and returns its value.
-Mapping.result = function(value) {
-    Mapping.row = '';
-    return Mapping.plain(value);
+MappingTable.result = function(value) {
+    MappingTable.row = '';
+    return MappingTable.plain(value);
 };
 
 // Joins two values, without the separator if one is empty. Repetitions are joined in pairs, and a
 // single value is joined with each.
-Mapping.join = function(left, separator, right) {
+MappingTable.join = function(left, separator, right) {
     var lefts = left.split('\ufdd0'), rights = right.split('\ufdd0');
-    return Mapping.repetitions((lefts.length > rights.length ? lefts : rights).map(function(_, n) {
+    return MappingTable.repetitions((lefts.length > rights.length ? lefts : rights).map(function(_, n) {
         var one = lefts.length === 1 ? left : lefts[n] || '';
         var other = rights.length === 1 ? right : rights[n] || '';
         return one && other ? one + separator + other : one + other;
@@ -86,7 +110,7 @@ Mapping.join = function(left, separator, right) {
 
 // Joins constants and objects that have the value of a field. A repetition is empty if all those
 // fields are, and HL7's null if none of them has anything else.
-Mapping.joinFields = function(separator, parts) {
+MappingTable.joinFields = function(separator, parts) {
     var lists = parts.map(function(part) { return part.field === undefined ? [part] : part.field.split('\ufdd0'); });
     var hasComponents = parts.some(function(part) { return part.field === undefined && part.indexOf('\ufdd1') >= 0; });
     var count = Math.max.apply(null, lists.map(function(list) { return list.length; })), texts = [];
@@ -94,7 +118,7 @@ Mapping.joinFields = function(separator, parts) {
         var joined = [], hasValue = false, hasNull = false;
         for (var at = 0; at < parts.length; at++) {
             var text = lists[at][lists[at].length === 1 ? 0 : n] || '', isField = parts[at].field !== undefined;
-            var isNull = isField && text === '""' && Mapping.inbound.bySegment !== undefined;
+            var isNull = isField && text === '""' && MappingTable.inbound.bySegment !== undefined;
             hasNull = hasNull || isNull;
             hasValue = hasValue || (isField && !isNull && text !== '');
             if (text !== '' && (!isNull || hasComponents)) // A component can be null by itself.
@@ -102,243 +126,319 @@ Mapping.joinFields = function(separator, parts) {
         }
         texts.push(hasValue ? joined.join(separator) : hasNull ? '""' : '');
     }
-    return Mapping.repetitions(texts);
+    return MappingTable.repetitions(texts);
 };
 
 // Removes the white space around each part of a value.
-Mapping.trim = function(text) {
-    return Mapping.repetitions(text.split('\ufdd0').map(function(repetition) {
+MappingTable.trim = function(text) {
+    return MappingTable.repetitions(text.split('\ufdd0').map(function(repetition) {
         return repetition.replace(/[^\ufdd1\ufdd2\ufdd5]+/g, function(part) { return part.trim(); });
     }));
 };
 
-// Converts each repetition that is not empty. If `convert` returns undefined, it stays as it is.
-// The warning then names a code, which the user has to add to a table, but no other value.
-Mapping.each = function(text, problem, convert, isCode) {
+// As the last argument of a conversion, this keeps a value that it cannot convert. A text there
+// replaces such a value, and without either, the message is refused.
+MappingTable.keep = {};
+
+// Converts each repetition that is not empty. `convert` returns undefined if it cannot. The error
+// then names a code, which the user has to add to a table, but no other value.
+MappingTable.each = function(text, problem, convert, otherwise, isCode) {
     function convertOne(repetition) {
         if (repetition.indexOf('\ufdd5') >= 0)
             return repetition.split('\ufdd5').map(convertOne).join('\ufdd5');
         var converted = repetition === '' ? '' : convert(repetition);
-        if (converted === undefined)
-            Mapping.warn('unconverted-value', 'A value ' + problem + ', and was not converted.', isCode && Mapping.plain(repetition));
-        return converted === undefined ? repetition : converted;
+        if (converted !== undefined)
+            return converted;
+        if (otherwise === MappingTable.keep || repetition === '""' || repetition.trim() === '')
+            return repetition;
+        if (otherwise === undefined)
+            MappingTable.refuse('unconverted-value', 'A value ' + problem + '.', isCode && MappingTable.plain(repetition));
+        return otherwise === undefined ? repetition : otherwise;
     }
     return text.indexOf('\ufdd0') < 0 ? convertOne(text)
-                                      : Mapping.repetitions(text.split('\ufdd0').map(convertOne));
+                                      : MappingTable.repetitions(text.split('\ufdd0').map(convertOne));
 };
 
-// Converts a value with the user's expression, which also gets an empty one.
-Mapping.compute = function(text, expression) {
+// Converts a value with the user's JavaScript, which also gets an empty one.
+MappingTable.compute = function(text, expression, otherwise) {
     function convert(repetition) {
-        var value = Mapping.plain(repetition), result = expression(value);
+        var value = MappingTable.plain(repetition), result = expression(value);
         if (result === undefined || result !== result)
             return undefined;
         result = result === null ? '' : String(result);
         if (result === value)
             return repetition;
     //if hl7
-        var isForHl7 = Mapping.outbound && Mapping.outbound.bySegment && Mapping.row.charAt(0) !== '$';
+        var isForHl7 = MappingTable.outbound && MappingTable.outbound.bySegment && MappingTable.row.charAt(0) !== '$';
         if (isForHl7 && /[\ufdd1-\ufdd3]/.test(repetition) && /[&^\\]/.test(result))
-            Mapping.warn('flattened-value', 'The expression has turned components or formatting into ordinary text.');
+            MappingTable.refuse('unconverted-value', 'The JavaScript has turned components or formatting into ordinary text. Convert one component.');
         else if (repetition.indexOf('\\') < 0)
-            Mapping.checkEscapes(result);
+            MappingTable.checkEscapes(result);
     //end
         return result;
     }
     return text === '' ? convert('') || ''
-        : Mapping.each(text.replace(/\ufdd5/g, '\n'), 'gets no result from the expression', convert);
+        : MappingTable.each(text.replace(/\ufdd5/g, '\n'), 'gets no result from the JavaScript', convert, otherwise);
 };
 
-// Looks codes up in a list of pairs. `other` is for codes that are not listed.
-Mapping.code = function(text, pairs, other) {
-    function find(code, otherwise) {
+// Looks codes up in a list of pairs. A code with components may be listed by its first.
+MappingTable.code = function(text, pairs, otherwise) {
+    function find(code) {
         for (var n = 0; n < pairs.length; n++) {
             if (pairs[n][0] === code)
                 return pairs[n][1];
         }
-        return otherwise;
+        return undefined;
     }
-    var only = text === Mapping.simple ? find(text) : undefined;
-    if (only !== undefined)
-        return only;
-    return text === '' ? find('', '') : Mapping.each(text, 'is not in the table of codes', function(code) {
-        var whole = find(Mapping.plain(code)), first = whole === undefined && find(code.split(/[\ufdd1\ufdd2]/)[0]);
-        if (typeof first === 'string')
-            Mapping.warn('flattened-value', 'A code has further components, which were dropped.');
-        return whole !== undefined ? whole : first !== undefined ? first : other;
-    }, true);
+    var only = text === MappingTable.simple || text === '' ? find(text) : undefined;
+    return only !== undefined ? only : MappingTable.each(text, 'is not in the table of codes', function(code) {
+        var whole = find(MappingTable.plain(code));
+        return whole !== undefined ? whole : find(code.split(/[\ufdd1\ufdd2]/)[0]);
+    }, otherwise, true);
 };
 
-// Likewise, but codes that are not listed stay as they are, without a warning.
-Mapping.codeIfListed = function(text, pairs) {
-    var codes = pairs.map(function(pair) { return pair[0]; });
-    return text === '' ? Mapping.code(text, pairs) : Mapping.each(text, '', function(code) {
-        var isListed = codes.indexOf(Mapping.plain(code)) >= 0 || codes.indexOf(code.split(/[\ufdd1\ufdd2]/)[0]) >= 0;
-        return isListed ? Mapping.code(code, pairs) : code;
-    });
+// Returns the JSON value that `convert` gives for a text, or else what `otherwise` says.
+MappingTable.typed = function(text, problem, convert, otherwise) {
+    var plain = MappingTable.plain(text).trim(), converted = plain === '' ? '' : convert(plain);
+    if (converted !== undefined)
+        return converted;
+    if (otherwise === undefined)
+        MappingTable.refuse('unconverted-value', 'A value ' + problem + '.');
+    return typeof otherwise === 'string' ? MappingTable.typed(otherwise, problem, convert, MappingTable.keep) : text;
 };
 
-// Returns a JSON number, or the text if it is none or has more digits than a number holds.
-Mapping.number = function(text) {
-    function digits(number) {
-        return number.split('e')[0].replace(/\D/g, '').replace(/^0+|0+$/g, '');
-    }
-    var isNumber = /^\s*[+-]?(\d+\.?\d*|\.\d+)\s*$/.test(text);
-    return isNumber && digits(String(Number(text))) === digits(text) ? Number(text) : text;
-};
-
-// Returns a JSON number, or the text if it is none. JavaScript would write 1.50 as 1.5, so such a
-// number is an object that has its digits for the last step.
-Mapping.decimal = function(text) {
+// Returns a JSON number. JavaScript would write 1.50 as 1.5, so such a number is an object that has
+// its digits for the last step.
+MappingTable.decimal = function(text, otherwise) {
     if (String(+text) === text && isFinite(text))
         return +text;
-    var match = /^\s*(?:(-)|\+)?(?=\.?\d)0*(\d*)\.?(\d*)(e[+-]?\d+)?\s*$/i.exec(Mapping.plain(text));
-    if (!match) {
-        if (text !== '')
-            Mapping.warn('unconverted-value', 'A value is not one number, and was not converted.');
-        return text;
-    }
-    var digits = (match[1] || '') + (match[2] || '0') + (match[3] && '.' + match[3]) + (match[4] || '');
-    if (String(Number(digits)) === digits)
-        return Number(digits);
-    var number = new Number(digits);
-    number.digits = digits;
-    Mapping.hasDigits = true;
-    return number;
+    return MappingTable.typed(text, 'is not one number', function(plain) {
+        var match = /^(?:(-)|\+)?(?=\.?\d)0*(\d*)\.?(\d*)(e[+-]?\d+)?$/i.exec(plain);
+        if (!match)
+            return undefined;
+        var digits = (match[1] || '') + (match[2] || '0') + (match[3] && '.' + match[3]) + (match[4] || '');
+        if (String(Number(digits)) === digits)
+            return Number(digits);
+        var number = new Number(digits);
+        number.digits = digits;
+        MappingTable.hasDigits = true;
+        return number;
+    }, otherwise);
 };
 
 // Returns the JSON text of a message that has such numbers, or else the message.
-Mapping.withDigits = function(root) {
-    if (!Mapping.hasDigits || typeof root !== 'object')
+MappingTable.withDigits = function(root) {
+    if (!MappingTable.hasDigits || typeof root !== 'object')
         return root;
     return JSON.stringify(root, function(key, value) {
         return value instanceof Number && value.digits ? '\ufdd4' + value.digits : value;
     }).replace(/"\ufdd4([\d.eE+-]+)"/g, '$1');
 };
 
-// Returns a JSON Boolean, or the text if it is none.
-Mapping.flag = function(text) {
-    if (/^(y|yes|true|1|n|no|false|0)$/i.test(Mapping.plain(text)))
-        return /^[yt1]/i.test(Mapping.plain(text));
-    if (text !== '')
-        Mapping.warn('unconverted-value', 'A value is neither true nor false, and was not converted.');
-    return text;
+// Returns a JSON Boolean.
+MappingTable.flag = function(text, otherwise) {
+    return MappingTable.typed(text, 'is neither true nor false', function(plain) {
+        return /^(y|yes|true|1|n|no|false|0)$/i.test(plain) ? /^[yt1]/i.test(plain) : undefined;
+    }, otherwise);
 };
 
-// How each format of dates is read. `found` has the letter of each group of the pattern.
-Mapping.datePatterns = {
-    HL7: {pattern: /^(\d{4})(\d\d)?(\d\d)?(\d\d)?(\d\d)?(\d\d(?:\.\d+)?)?([+-]\d{4})?$/},
-    ISO: {pattern: /^(\d{4})(?:-(\d\d)(?:-(\d\d)(?:T(\d\d):(\d\d)(?::(\d\d(?:\.\d+)?))?(Z|[+-]\d\d:?\d\d)?)?)?)?$/}
+// Returns the zone from which the running row has taken an offset, if any, for the preview.
+MappingTable.takeUsedZone = function() {
+    var zone = MappingTable.usedZone || '';
+    MappingTable.usedZone = '';
+    return zone;
 };
 
-// Converts one date between 'HL7', 'ISO', 'ISO date' and patterns, or else returns undefined.
-Mapping.convertDate = function(text, from, to) {
-    // This is the short way for a whole timestamp on a day that each month has.
-    var whole = from === 'HL7' && to === 'ISO' && text.length === 19
-        && /^(\d{4})(0[1-9]|1[0-2])(0[1-9]|1\d|2[0-8])([01]\d|2[0-3])([0-5]\d)([0-5]\d[+-]\d\d)(\d\d)$/.exec(text);
-    if (whole)
-        return whole[1].concat('-', whole[2], '-', whole[3], 'T', whole[4], ':', whole[5], ':', whole[6], ':', whole[7]);
+// Returns the offset, such as -0500, for the parts of a time that has none. HL7 says that this is
+// the offset of MSH-7. An hour that occurs twice has the earlier offset, as in Java.
+MappingTable.offsetFor = function(p) {
+    var sent = MappingTable.inbound.bySegment ? /[+-]\d{4}$/.exec(MappingTable.inbound.get(msg, ['MSH', 0, 'MSH.7']).trim()) : null;
+    if (sent)
+        return sent[0];
+    var zone = java.util.TimeZone.getTimeZone(MappingTable.usedZone = MappingTable.zone), day = 86400000;
+    var local = Date.UTC(+p[0], p[1] - 1, +p[2], +p[3], +p[4]);
+    var east = +zone.getOffset(local - day), later = +zone.getOffset(local + day);
+    if (+zone.getOffset(local - east) !== east && +zone.getOffset(local - later) === later)
+        east = later;
+    var minutes = Math.floor(Math.abs(east) / 60000);
+    return (east < 0 ? '-' : '+') + String(10000 + 100 * Math.floor(minutes / 60) + minutes % 60).slice(1);
+};
 
-    var letters = /yyyy|MM?|dd?|HH?|mm|ss/g, order = 'yMdHmsz';
-    var reader = Mapping.datePatterns[from === 'ISO date' ? 'ISO' : from];
-    if (!reader) {
-        reader = Mapping.datePatterns[from] = {found: ''};
-        reader.pattern = new RegExp('^' + from.replace(/\W/g, '\\$&').replace(letters, function(field) {
-            reader.found += field.charAt(0);
-            return '(\\d{' + (field.length === 1 ? '1,2' : field.length) + '})';
-        }) + '$');
-    }
-    var match = reader.pattern.exec(text), p = [], hasGap = false;
-    if (!match)
-        return undefined;
-    for (var at = 0; at < 7; at++) {
-        var group = (reader.found === undefined ? at : reader.found.indexOf(order.charAt(at))) + 1;
-        var digits = (group > 0 && match[group]) || '';
-        p.push(at < 6 && digits.length === 1 ? '0' + digits : digits);
-        hasGap = hasGap || (at < 6 && digits !== '' && at > 0 && p[at - 1] === '');
-    }
-    var month = +(p[1] || 1), day = +(p[2] || 1);
-    if (month < 1 || month > 12 || day < 1 || +p[3] > 23 || +p[4] > 59 || +p[5] >= 61
-        || (day > 28 && new Date(Date.UTC(+p[0] || 2000, month - 1, day)).getUTCDate() !== day))
-        return undefined;
-    var zone = from === 'HL7' ? p[6] : p[6].replace('Z', '+0000').replace(':', '');
+// Reads and writes dates. Their parts are the texts of the year, month, day, hour, minute, second
+// with its fraction, and offset, of which the missing ones are empty.
+MappingTable.dates = (function() {
+    var named = {
+        H: /^(\d{4})(\d\d)?(\d\d)?(\d\d)?(\d\d)?(\d\d(?:\.\d+)?)?([+-]\d{4})?$/,
+        I: /^(\d{4})(?:-(\d\d)(?:-(\d\d)(?:T(\d\d):(\d\d)(?::(\d\d(?:\.\d+)?))?(Z|[+-]\d\d:?\d\d)?)?)?)?$/
+    };
+    var months = 'January February March April May June July August September October November December'.split(' ');
+    var tokens = /'[^']+'|([yMdHhamsSZX])\1*|[\s\S]/g, patterns = {};
 
-    if (to !== 'HL7' && to !== 'ISO' && to !== 'ISO date') {
-        var isComplete = true;
-        var result = to.replace(letters, function(field) {
-            var n = order.indexOf(field.charAt(0));
-            isComplete = isComplete && (n > 2 || p[n] !== '');
-            var part = (p[n] || '00').split('.')[0];
-            return field.length === 1 ? String(Number(part)) : part;
+    function isNamed(format) { return format === 'HL7' || format.indexOf('ISO') === 0; }
+    function twoDigits(number) { return String(100 + Number(number)).slice(1); }
+    function patternOf(format) {
+        var fields = [];
+        var source = format.replace(tokens, function(token, letter) {
+            if (!letter)
+                return (token.length > 1 ? token.slice(1, -1) : token).replace(/\W/g, '\\$&');
+            fields.push(token);
+            if (letter === 'Z' || letter === 'X')
+                return '(Z|[+-]\\d\\d:?\\d\\d)';
+            if (letter === 'a' || token.indexOf('MMM') === 0)
+                return letter === 'a' ? '([AP]M)' : token === 'MMM' ? '([A-Z]{3})' : '([A-Z]+)';
+            return '(\\d{' + (token.length === 1 ? '1,2' : token.length) + '})';
         });
-        return isComplete ? result : undefined;
+        return patterns[format] = {fields: fields, expression: new RegExp('^' + source + '$', 'i')};
     }
-    // Only the last parts may be missing.
-    if (hasGap || !p[0])
-        return undefined;
-    if (to === 'HL7')
-        return p.slice(0, 6).join('') + zone;
-    var date = p[0] + (p[1] && '-' + p[1]) + (p[2] && '-' + p[2]);
-    if (!p[3] || to === 'ISO date')
-        return date;
-    if (!zone) {
-        var east = -new Date(+p[0], p[1] - 1, +p[2], +p[3], +p[4]).getTimezoneOffset();
-        var minutes = Math.floor(Math.abs(east));
-        zone = (east < 0 ? '-' : '+')
-            + String(10000 + 100 * Math.floor(minutes / 60) + minutes % 60).slice(1);
+    function monthNamed(name, token) {
+        var names = months.map(function(month) { return (token === 'MMM' ? month.slice(0, 3) : month).toLowerCase(); });
+        return names.indexOf(name.toLowerCase()) + 1;
     }
-    return date.concat('T', p[3], ':', p[4] || '00', ':', p[5] || '00', zone.slice(0, 3), ':', zone.slice(3));
-};
+    function readPattern(text, format, yearsAhead) {
+        var pattern = patterns[format] || patternOf(format), match = pattern.expression.exec(text), got = {};
+        if (!match)
+            return undefined;
+        pattern.fields.forEach(function(token, n) {
+            var value = token.indexOf('MMM') === 0 ? String(monthNamed(match[n + 1], token)) : match[n + 1];
+            got[token.charAt(0)] = value.length === 1 && token !== 'XXX' && token !== 'Z' ? '0' + value : value;
+        });
+        if (got.y && got.y.length === 2) {
+            var latest = new Date().getFullYear() + yearsAhead;
+            got.y = String(latest - (latest - Number(got.y)) % 100);
+        }
+        if (got.h && (+got.h < 1 || +got.h > 12))
+            return undefined;
+        if (got.h)
+            got.H = twoDigits(got.h % 12 + (/p/i.test(got.a) ? 12 : 0));
+        return [got.y, got.M, got.d, got.H, got.m, got.s && got.s + (got.S ? '.' + got.S : ''), got.Z || got.X];
+    }
+    // A year of two digits is the latest one that is at most `yearsAhead` in the future.
+    function read(text, format, yearsAhead) {
+        var match = isNamed(format) && named[format.charAt(0)].exec(text);
+        var p = isNamed(format) ? match && match.slice(1) : readPattern(text, format, yearsAhead);
+        if (!p)
+            return undefined;
+        for (var n = 0; n < 7; n++)
+            p[n] = p[n] || '';
+        p[6] = p[6].replace(/z/i, '+0000').replace(':', '');
+        var month = +(p[1] || 1), day = +(p[2] || 1);
+        var isValid = month >= 1 && month <= 12 && day >= 1 && +p[3] <= 23 && +p[4] <= 59 && +p[5] < 61
+            && (day <= 28 || new Date(Date.UTC(+p[0] || 2000, month - 1, day)).getUTCDate() === day);
+        return isValid ? p : undefined;
+    }
+
+    function offsetOf(p) {
+    //if zones
+        if (!p[6])
+            return MappingTable.offsetFor(p);
+    //end
+        return p[6];
+    }
+    function withColon(offset) { return offset && offset.slice(0, 3).concat(':', offset.slice(3)); }
+    function writePattern(p, format) {
+        var isComplete = true;
+        var text = format.replace(tokens, function(token, letter) {
+            if (!letter)
+                return token.length > 1 ? token.slice(1, -1) : token;
+            var isOffset = letter === 'Z' || letter === 'X', at = 'yMdHms'.indexOf(letter);
+            if (isOffset ? !(p[0] && p[1] && p[2]) : at >= 0 && at < 3 && !p[at])
+                return isComplete = false;
+            if (isOffset)
+                return letter === 'Z' ? offsetOf(p) : withColon(offsetOf(p));
+            if (letter === 'a' || letter === 'S')
+                return letter === 'a' ? (+p[3] < 12 ? 'AM' : 'PM') : ((p[5].split('.')[1] || '') + '000').slice(0, 3);
+            if (token.indexOf('MMM') === 0)
+                return token === 'MMM' ? months[p[1] - 1].slice(0, 3) : months[p[1] - 1];
+            var part = letter === 'h' ? twoDigits(p[3] % 12 || 12) : (p[at] || '00').split('.')[0];
+            return token.length === 1 ? String(Number(part)) : part.slice(-token.length);
+        });
+        return isComplete ? text : undefined;
+    }
+    function write(p, format) {
+        if (!isNamed(format))
+            return writePattern(p, format);
+        // Only the last parts may be missing.
+        for (var n = 0; n < 5; n++) {
+            if (p[n] === '' && (n === 0 || p[n + 1] !== ''))
+                return undefined;
+        }
+        if (format === 'HL7')
+            return p.join('');
+        var date = p[0] + (p[1] && '-' + p[1]) + (p[2] && '-' + p[2]);
+        if (!p[3] || format === 'ISO date')
+            return format === 'ISO instant' ? undefined : date;
+        return date.concat('T', p[3], ':', p[4] || '00', ':', p[5] || '00', withColon(format === 'ISO' ? p[6] : offsetOf(p)));
+    }
+
+    // Returns undefined if `text` cannot be converted. A date that already has the named format of
+    // its target only gets what that requires.
+    function convert(text, from, to, yearsAhead) {
+        var p = read(text, from, yearsAhead) || (isNamed(to) && text.length >= 8 ? read(text, to) : undefined);
+        return p && write(p, to);
+    }
+    return {convert: convert};
+})();
 
 // Converts the dates of a value.
-Mapping.date = function(text, from, to) {
-    var only = Mapping.convertDate(text, from, to);
+MappingTable.date = function(text, from, to, otherwise, yearsAhead) {
+    // This is the short way for a whole timestamp on a day that each month has.
+    var whole = text.length === 19 && from === 'HL7' && to !== 'ISO date' && to.indexOf('ISO') === 0
+        && /^(\d{4})(0[1-9]|1[0-2])(0[1-9]|1\d|2[0-8])([01]\d|2[0-3])([0-5]\d)([0-5]\d[+-]\d\d)(\d\d)$/.exec(text);
+    if (whole)
+        return MappingTable.simple = whole[1].concat('-', whole[2], '-', whole[3], 'T', whole[4], ':', whole[5], ':', whole[6], ':', whole[7]);
+
+    var ahead = yearsAhead === undefined ? 20 : yearsAhead, only = MappingTable.dates.convert(text, from, to, ahead);
     if (only !== undefined)
-        return Mapping.simple = only;
-    return Mapping.each(text, 'is not a date that goes from ' + from + ' to ' + to, function(date) {
-        return Mapping.convertDate(date, from, to);
-    });
+        return MappingTable.simple = only;
+    return MappingTable.each(text, 'is not a date that goes from ' + from + ' to ' + to, function(date) {
+        return MappingTable.dates.convert(date, from, to, ahead);
+    }, otherwise);
+};
+
+// Likewise, for a date whose year of two digits cannot be in the future.
+MappingTable.pastDate = function(text, from, to, otherwise) {
+    return MappingTable.date(text, from, to, otherwise, 0);
 };
 
 // A row in a loop without items does not run. This makes the inbound format note what the rows
 // read, so that the last step can call checkRead() for the fields that may be left over.
-Mapping.noteValues = function() {
-    var read = Mapping.inbound.read, values = Object.create(null), strays = {};
-    var noted = Mapping.inbound.noted = [];
-    Mapping.inbound.read = function(node, path) {
+MappingTable.noteValues = function() {
+    var read = MappingTable.inbound.read, values = Object.create(null), strays = {};
+    var noted = MappingTable.inbound.noted = [];
+    MappingTable.inbound.read = function(node, path) {
         var value = read(node, path);
         noted.push(value);
         return value;
     };
     // Nested loops, such as those over ['OBR', 'OBX'], miss only a segment that is in no group.
-    Mapping.inbound.checkGroups = function(row, groups, path) {
+    MappingTable.inbound.checkGroups = function(row, groups, path) {
         function count(names) {
-            return Mapping.inbound.findAll(msg, names).filter(function(one) { return one !== undefined; }).length;
+            return MappingTable.inbound.findAll(msg, names).filter(function(one) { return one !== undefined; }).length;
         }
-        Mapping.inbound.isUnique = undefined;
+        MappingTable.inbound.isUnique = undefined;
         if (strays[groups] === undefined)
             strays[groups] = count(groups) !== count(groups.slice(-1));
         if (strays[groups])
-            Mapping.inbound.checkRead(row, path);
+            MappingTable.inbound.checkRead(row, path);
     };
-    Mapping.inbound.checkRead = function(row, path) {
+    MappingTable.inbound.checkRead = function(row, path) {
         noted.splice(0, noted.length).join('\ufdd0').split('\ufdd0').forEach(function(text) {
             values['=' + text] = true;
         });
-        Mapping.row = row;
-        Mapping.inbound.isUnique = undefined; // This is about the values of all patients.
-        if (Mapping.inbound.texts(msg, path).some(function(text) {
+        MappingTable.row = row;
+        MappingTable.inbound.isUnique = undefined; // This is about the values of all patients.
+        if (MappingTable.inbound.texts(msg, path).some(function(text) {
                 return text !== '' && text.indexOf('""') < 0 && !values['=' + text];
             }))
-            Mapping.warn('missing-value', 'A value is not in the output, because its loop had no item for it.');
-        Mapping.row = '';
+            MappingTable.warn('missing-value', 'A value is not in the output, because its loop had no item for it.');
+        MappingTable.row = '';
     };
 };
 
 // Returns the values of a source, in a list for each HL7 segment, or else in one list. Each value
 // has its node and its text.
-Mapping.candidates = function(node, path) {
-    var format = Mapping.inbound;
+MappingTable.candidates = function(node, path) {
+    var format = MappingTable.inbound;
     var lists = format.bySegment ? format.bySegment(node, path)
         : [format.findAll(node, path).map(function(found) { return {node: found}; })];
     lists.forEach(function(list) {
@@ -354,12 +454,12 @@ Mapping.candidates = function(node, path) {
 };
 
 // Tests conditions in the same way as the rules of a filter. condition_code.cpp has the functions.
-Mapping.conditions = (function() {
+MappingTable.conditions = (function() {
     //insert conditions
 })();
 
 // The condition in a rule of choose(), below.
-Mapping.condition = {
+MappingTable.condition = {
     // Returns how many keys of a source's path lead to the item that is tested.
     itemLength: function(path, rule) {
         for (var end = path.length, up = rule.up; up > 0;)
@@ -367,31 +467,27 @@ Mapping.condition = {
         return end;
     },
     holds: function(item, rule) {
-        var format = Mapping.inbound;
-    //if tests
-        if (rule.test)
-            return Mapping.conditions.holds(Mapping.conditions.valuesOf(item, rule.key), rule.test);
-    //end
-        return item === undefined ? rule.is === ''
-            : format.get(item, rule.key) === rule.is || format.texts(item, rule.key).indexOf(rule.is) >= 0;
+        return MappingTable.conditions.holds(MappingTable.conditions.valuesOf(item, rule.key), rule.test);
     }
 };
 
-// Returns those values of a source that its row takes, and warns unless it is clear which are
-// meant. The rule has:
-//   name     The source, for warnings.
+// Returns those values of a source that its row takes, and refuses the message unless it is clear
+// which are meant. The rule has:
+//   name     The source, for errors.
 //   type     'text', 'value' for any other type of HL7, 'OBX-2' if that decides, or 'unknown'.
 //   repeats  Whether the target keeps repetitions apart.
-//   levels   2 if it keeps components and subcomponents apart, and 1 if only the latter.
-//   take     The user's choice: 'first', 'all', 'match' or 'match or none'.
-//   up, key, test   For a match: `up` names above the source, the path `key` passes the test.
-//            Older rows have a text `is` instead of the test.
-Mapping.choose = function(node, path, rule) {
-    var format = Mapping.inbound, lists = Mapping.candidates(node, path), name = rule.name;
+//   levels   2 if it keeps components and subcomponents apart, 1 if only the latter, and 3 if it
+//            takes any parts as one text.
+//   take     The user's choice: 'only', 'first' or 'all'.
+//   lead     Without that choice, the first repetition is taken that has this component, if any.
+//   up, key, test   Only those items count in which the path `key` passes the test. They are `up`
+//            names above the source. With `ifAny`, it is no surprise if there is none.
+MappingTable.choose = function(node, path, rule) {
+    var format = MappingTable.inbound, lists = MappingTable.candidates(node, path), name = rule.name;
     function hasText(value) { return value.text !== ''; }
     function isPresent(value) { return !value.isBlank; }
-    function hasItem(list) { return list.some(isPresent); }
     function isFilled(list) { return list.some(hasText); }
+    function textOf(list) { return MappingTable.plain(list.map(function(value) { return value.text; }).join('\ufdd0')); }
     function joined(some) {
         var all = [];
         some.forEach(function(list) { list.forEach(function(one) { all.push(one); }); });
@@ -406,73 +502,71 @@ Mapping.choose = function(node, path, rule) {
         return type === 'value' || !/\.([2-9]|\d\d)/.test(rule.name) ? type : 'unknown';
     }
     function isText(list) { return typeOf(list) === 'text' || typeOf(list) === 'string'; }
+    function isLong(list) { return typeOf(list) === 'text'; }
+    // The parts of a name or an address must all come from the same repetition.
+    function leading(list) {
+        var present = list.filter(isPresent);
+        return present.filter(function(value) { return rule.lead && format.get(value.item, [rule.lead]) !== ''; })[0] || present[0];
+    }
+    // Returns what could be meant in one segment, each as a list of values.
+    function answersIn(list) {
+        if (!rule.take && (isText(list) || (rule.repeats && !rule.key)))
+            return [list];
+        if (rule.lead !== undefined)
+            return [[leading(list)]];
+        return list.filter(hasText).map(function(value) { return [value]; });
+    }
 
-    if (rule.take === 'all')
-        return joined(lists);
-    if (!lists.some(isFilled))
-        return [];
-
-    var matches = [];
     //if matches
-    if (rule.key) {
-        var end = Mapping.condition.itemLength(path, rule);
-        matches = format.findAll(node, path.slice(0, end)).filter(function(item) {
-            return item !== undefined && Mapping.condition.holds(item, rule);
-        }).map(function(item) { return Mapping.candidates(item, path.slice(end)); });
-        if (matches.length === 0 && rule.take === 'match')
-            Mapping.warn('missing-value', name + ' has no value that meets the condition.');
-        lists = joined(matches);
+    if (rule.key && lists.some(isFilled)) {
+        var end = MappingTable.condition.itemLength(path, rule);
+        lists = joined(format.findAll(node, path.slice(0, end)).filter(function(item) {
+            return item !== undefined && MappingTable.condition.holds(item, rule);
+        }).map(function(item) { return MappingTable.candidates(item, path.slice(end)); }));
+        if (lists.length === 0 && !rule.ifAny)
+            MappingTable.warn('missing-value', name + ' has no value that meets the condition.');
     }
     //end
-
-    // The first is that of the first item, even if it is empty, so that all rows read the same item.
-    var filled = rule.take === 'first' ? lists.filter(hasItem).slice(0, 1) : lists.filter(isFilled);
+    if (rule.take === 'all')
+        return joined(lists);
+    var filled = lists.filter(isFilled), taken;
     if (filled.length === 0)
         return [];
-    var first = filled[0], values = joined(filled).filter(hasText), taken = joined(filled);
-    var isWhole = isText(first) || (rule.repeats && rule.take !== 'first');
-    var problem = matches.length > 1 ? name + ' has ' + matches.length + ' values that meet the condition; '
-                                     : name + ' has ' + values.length + ' values; ';
-    var skipped = name + ' is empty in the first item; a later one was taken.';
+
     if (rule.take === 'first') {
-        taken = isWhole ? first : first.filter(isPresent).slice(0, 1);
-    } else if (matches.length < 2 && filled.every(function(list) { return typeOf(list) === 'text'; })) {
+        // This is the first item even if it is empty, so that all rows read the same item.
+        filled = lists.filter(function(list) { return list.some(isPresent); }).slice(0, 1);
+        taken = isText(filled[0]) ? filled[0] : filled[0].filter(isPresent).slice(0, 1);
+    } else if (!rule.take && filled.every(isLong)) {
         taken = joined(lists.filter(isText)); // An empty segment is an empty line.
-    } else if (matches.length < 2 && filled.length === 1 && isWhole) {
-        if (lists.filter(hasItem)[0] !== first)
-            Mapping.warn('several-values', skipped);
-        else if (format.checkRecords && !rule.key)
-            format.checkRecords(node, path);
-    } else if (values.length < 2 && matches.length < 2) {
-        taken = values;
-        if (joined(lists).filter(isPresent)[0] !== values[0])
-            Mapping.warn('several-values', skipped);
-    } else if (filled.some(function(list) { return typeOf(list) === 'value'; })) {
-        taken = isWhole ? first : [values[0]];
-        filled = [first];
-        Mapping.warn('several-values', problem + 'the first was taken.');
     } else {
-        Mapping.warn('several-values', problem + 'all were taken.');
+        var answers = joined(filled.map(answersIn)), first = textOf(taken = answers[0]);
+        if (answers.some(function(answer) { return textOf(answer) !== first; })) {
+            MappingTable.refuse('several-values', name + ' has ' + answers.length
+                + (rule.key ? ' values that meet the condition, and they differ.' : ' values, and they differ.'));
+        } else if (taken.length > 1 && format.checkRecords && !rule.key) {
+            format.checkRecords(node, path);
+        }
     }
 
-    var joinsParts = !filled.every(isText) && taken.some(function(value) {
+    var losesParts = rule.levels !== 3 && !filled.every(isText) && taken.some(function(value) {
         return format.hasParts ? hasText(value) && format.hasParts(value.node)
             : (rule.levels !== 2 && value.text.indexOf('\ufdd1') >= 0) || (!rule.levels && value.text.indexOf('\ufdd2') >= 0);
     });
-    if (joinsParts)
-        Mapping.warn('flattened-value', name + ' has several parts, which became one value.');
+    if (losesParts)
+        MappingTable.refuse('several-values', name + ' has several parts, and the target has room for one. Name the part that it takes.');
     return taken;
 };
 
 // Returns where to read a source that is beside the item of a `match`. For example, NK1-2 is read in
 // the segment that has the matching NK1-5. Returns undefined for any other source.
-Mapping.besideMatch = function(match, node, path) {
+MappingTable.besideMatch = function(match, node, path) {
     for (var list = match.list, shared = 0; shared < list.length && list[shared] === path[shared];)
         shared++;
     if (node !== match.node || shared === 0 || typeof list[shared] !== 'string' || typeof path[shared] === 'number')
         return undefined;
 
-    var format = Mapping.inbound, item = match.item;
+    var format = MappingTable.inbound, item = match.item;
     for (var at = list.length - 1; at >= shared; at--) {
         // A segment is not a child of its group, but a path can lead from it to the group's first.
         if (format.bySegment && list[at].length === 3)
@@ -484,23 +578,23 @@ Mapping.besideMatch = function(match, node, path) {
 };
 
 // Returns the value of a source by such a rule. Most fields have just one, which needs no choice.
-Mapping.pick = function(node, path, rule) {
+MappingTable.pick = function(node, path, rule) {
     //if matchedItems
-    var beside = Mapping.currentMatch && !rule.key && Mapping.besideMatch(Mapping.currentMatch, node, path);
+    var beside = MappingTable.currentMatch && !rule.key && MappingTable.besideMatch(MappingTable.currentMatch, node, path);
     if (beside) {
         node = beside.node;
         path = beside.path;
     }
     //end
-    var format = Mapping.inbound, text = rule.key ? undefined : format.onlyText(node, path);
+    var format = MappingTable.inbound, text = rule.key ? undefined : format.onlyText(node, path);
     if (text !== undefined) {
         if (format.noted)
             format.noted.push(text);
-        return Mapping.simple = text;
+        return MappingTable.simple = text;
     }
 
-    var texts = Mapping.choose(node, path, rule).map(function(value) { return value.text; });
-    text = Mapping.repetitions(texts);
+    var texts = MappingTable.choose(node, path, rule).map(function(value) { return value.text; });
+    text = MappingTable.repetitions(texts);
     if (rule.repeats || rule.take === 'all')
         return text;
     text = text.replace(/^\ufdd0+|\ufdd0+$/g, '');
@@ -509,90 +603,63 @@ Mapping.pick = function(node, path, rule) {
 };
 
 // What a row will write to its matching items. It first reads the sources of them all.
-Mapping.pendingWrites = [];
+MappingTable.pendingWrites = [];
 
 // Adds to those.
-Mapping.writeLater = function(node, path, value) {
-    Mapping.pendingWrites.push({node: node, path: path, value: value});
+MappingTable.writeLater = function(node, path, value) {
+    MappingTable.pendingWrites.push({node: node, path: path, value: value});
 };
 
 // Calls `change` with each item of `list` in which the source at `path` meets its condition.
-Mapping.eachMatch = function(node, list, path, rule, change) {
-    var format = Mapping.inbound, row = Mapping.row, isUnique = format.isUnique;
+MappingTable.eachMatch = function(node, list, path, rule, change) {
+    var format = MappingTable.inbound, row = MappingTable.row, isUnique = format.isUnique;
     format.isUnique = rule.eachPatient ? undefined : isUnique;
-    var tested = path.slice(0, Mapping.condition.itemLength(path, rule));
+    var tested = path.slice(0, MappingTable.condition.itemLength(path, rule));
     var items = (format.filledItems || format.findAll)(node, list).filter(function(item) {
         return item !== undefined && format.findAll(item, tested).some(function(part) {
-            return Mapping.condition.holds(part, rule);
+            return MappingTable.condition.holds(part, rule);
         });
     });
 
     // This warns if there are only other values. In a loop, a later item may still match.
     if (items.length === 0 && typeof list[list.length - 1] === 'string')
-        Mapping.choose(node, list.concat(path), rule);
+        MappingTable.choose(node, list.concat(path), rule);
     format.isUnique = isUnique;
-    Mapping.pendingWrites = [];
+    MappingTable.pendingWrites = [];
     items.forEach(function(item) {
-        Mapping.row = row;
-        Mapping.currentMatch = {node: node, list: list, item: item};
+        MappingTable.row = row;
+        MappingTable.currentMatch = {node: node, list: list, item: item};
         change(item);
     });
-    Mapping.currentMatch = undefined;
-    Mapping.pendingWrites.forEach(function(pending) {
-        Mapping.row = row;
+    MappingTable.currentMatch = undefined;
+    MappingTable.pendingWrites.forEach(function(pending) {
+        MappingTable.row = row;
         format.write(pending.node, pending.path, pending.value);
     });
-    Mapping.row = '';
-};
-
-// Returns the first text of each value of a field. No items count as one empty value. Only the
-// conditions of versions up to 1.5 call this and the next two.
-Mapping.codesOf = function(node, path) {
-    return Mapping.inbound.findAll(node, path).map(function(found) {
-        return found === undefined ? '' : Mapping.inbound.get(found, []);
-    });
-};
-
-// Likewise, but with all parts of each value.
-Mapping.textsOf = function(node, path) {
-    var format = Mapping.inbound;
-    return format.texts(node, path).map(function(text) {
-        return Mapping.plain(format.withoutNulls ? format.withoutNulls(text) : text);
-    });
-};
-
-// Returns whether 'any' or 'every' one of `texts` passes a test such as '=' with these values.
-Mapping.holds = function(texts, quantifier, test, values) {
-    function passes(text) {
-        var isFound = values.some(function(value) {
-            return test === '=' || test === '!=' ? text === value : text.indexOf(value) >= 0;
-        });
-        return isFound === (test === '=' || test === 'contains');
-    }
-    return quantifier === 'any' ? texts.some(passes) : texts.every(passes);
+    MappingTable.row = '';
 };
 
 // Ends a row whose condition does not hold, and returns what its target keeps.
-Mapping.skip = function(node, path) {
-    var kept = path ? Mapping.repetitions(Mapping.outbound.texts(node, path)) : '';
-    Mapping.row = '';
+MappingTable.skip = function(node, path) {
+    var kept = path ? MappingTable.repetitions(MappingTable.outbound.texts(node, path)) : '';
+    MappingTable.row = '';
     return kept;
 };
 
 // Removes all that is at `path` in those items of `list` that are chosen, and returns how many
 // parts that were. It first tests all items.
-Mapping.remove = function(node, list, path, options, isChosen) {
-    var items = (list.length > 0 ? Mapping.outbound.findAll(node, list) : [node]).filter(function(item) {
+MappingTable.remove = function(node, list, path, options, isChosen) {
+    var items = (list.length > 0 ? MappingTable.outbound.findAll(node, list) : [node]).filter(function(item) {
         return item !== undefined && (!isChosen || isChosen(item));
     });
     options.name = list.concat(path).filter(function(key) { return typeof key === 'string'; }).pop();
-    var count = Mapping.outbound.removeFrom(items, path, options);
-    Mapping.row = '';
+    var count = MappingTable.outbound.removeFrom(items, path, options);
+    MappingTable.row = '';
     return count;
 };
 
 // Helpers for E4X elements.
-Mapping.e4x = {
+MappingTable.e4x = {
     isRoot: function(node) { return !node.parent(); },
     isBlank: function(node) {
         if (node.hasSimpleContent())
@@ -635,13 +702,13 @@ Mapping.e4x = {
 
 // Gives a format that scripts see as XML the functions that follow a path such as ['OBX', 0,
 // 'OBX.5']. The format lists, appends, reads and writes single elements.
-Mapping.paths = function(format) {
-    var e4x = Mapping.e4x;
+MappingTable.paths = function(format) {
+    var e4x = MappingTable.e4x;
     function skipped(node) { return format.hasHeader && e4x.isRoot(node) ? 1 : 0; }
     function checkCount(name, count) {
         if (count > 1 && format.isUnique && format.isUnique(name))
-            Mapping.fail('The steps expect one ' + name + ' segment, but the message has several.'
-                + (Mapping.outbound === format ? ' To change each one, begin the target with "every".' : ''));
+            MappingTable.fail('The steps expect one ' + name + ' segment, but the message has several.'
+                + (MappingTable.outbound === format ? ' To change each one, begin the target with "every".' : ''));
     }
 
     // Without an index, this finds the first item of a list.
@@ -697,18 +764,18 @@ Mapping.paths = function(format) {
     format.read = function(node, path) {
         if (format.checkRecords)
             format.checkRecords(node, path);
-        return Mapping.repetitions(format.texts(node, path));
+        return MappingTable.repetitions(format.texts(node, path));
     };
     format.write = function(node, path, value) {
-        format.set(node, path, Mapping.plain(value));
-        Mapping.row = '';
+        format.set(node, path, MappingTable.plain(value));
+        MappingTable.row = '';
     };
     //end
     //if copies
     format.findToCopy = function(node, path) {
         var found = format.findAll(node, path).filter(function(one) { return one !== undefined; });
-        if (found.length > 1)
-            Mapping.warn('several-values', 'Only the first of several items was copied.');
+        if (found.some(function(one) { return one.toXMLString() !== found[0].toXMLString(); }))
+            MappingTable.refuse('several-values', 'The source has several items to copy, and they differ.');
         return found[0];
     };
     //end
@@ -756,8 +823,8 @@ Mapping.paths = function(format) {
 };
 
 // XML. Elements are found in any namespace, and created in that of their parent.
-Mapping.xml = function() {
-    var e4x = Mapping.e4x;
+MappingTable.xml = function() {
+    var e4x = MappingTable.e4x;
     function childFor(parent, name) {
         var child = e4x.create(name);
         if (child.name().uri !== parent.name().uri)
@@ -811,7 +878,7 @@ Mapping.xml = function() {
     }
     var added = {}; // The last new element of each name, which saves a loop from listing the others.
 
-    var format = Mapping.paths({
+    var format = MappingTable.paths({
         list: function(node, name) {
             return name.charAt(0) === '@' ? attributes(node, name) : e4x.named(node, name);
         },
@@ -846,7 +913,7 @@ Mapping.xml = function() {
                 return e4x.nameOf(child) === path[0] || child.hasSimpleContent();
             });
             if (isList && String(node.attribute('segmentDelimiter')) === '')
-                Mapping.warn('several-values', 'The message has several ' + path[0] + ' elements, whose values were merged.');
+                MappingTable.refuse('several-values', 'The message has several ' + path[0] + ' elements, whose values would be merged.');
         },
         setText: function(node, text) { node.setChildren(text); },
         skipsBlank: function() { return false; }
@@ -864,7 +931,7 @@ Mapping.xml = function() {
         else if (text !== '' && parts.length === 1)
             element[name] = text;
         else if (text !== '' && element.namespace(parts[0]) === undefined)
-            Mapping.fail('The outbound message does not declare the prefix ' + parts[0] + '.');
+            MappingTable.fail('The outbound message does not declare the prefix ' + parts[0] + '.');
         else if (text !== '')
             element.@[new QName(element.namespace(parts[0]), parts[1])] = text;
     };
@@ -924,22 +991,24 @@ Mapping.xml = function() {
         var found = format.find(node, path, copy !== undefined);
         if (found !== undefined)
             fill(found, copy === undefined ? e4x.create('empty') : copy);
-        Mapping.row = '';
+        MappingTable.row = '';
     };
     //end
     return format;
 };
 
-// HL7 writes "" for a value that is to be deleted. In other formats, that is a text.
-Mapping.readNullsAsEmpty = function() {
-    var get = Mapping.inbound.get, read = Mapping.inbound.read;
-    Mapping.inbound.get = function(node, path) {
+// Reads HL7 for another format, which has no formatting. HL7 writes "" for a value that is to be
+// deleted, and there that would be a text.
+MappingTable.readAsPlainText = function() {
+    MappingTable.inbound.dropsFormatting = true;
+    var get = MappingTable.inbound.get, read = MappingTable.inbound.read;
+    MappingTable.inbound.get = function(node, path) {
         var text = get(node, path);
         return text === '""' ? '' : text;
     };
     //if values
-    Mapping.inbound.read = function(node, path) { return Mapping.inbound.withoutNulls(read(node, path)); };
-    Mapping.inbound.withoutNulls = function(text) {
+    MappingTable.inbound.read = function(node, path) { return MappingTable.inbound.withoutNulls(read(node, path)); };
+    MappingTable.inbound.withoutNulls = function(text) {
         if (text.indexOf('""') < 0)
             return text;
         text = text.replace(/[^\ufdd0-\ufdd2]+/g, function(part) { return part === '""' ? '' : part; });
@@ -950,7 +1019,7 @@ Mapping.readNullsAsEmpty = function() {
 
 // X12 and NCPDP have no escape sequences, so a delimiter in a value would shift the later fields.
 // Without `delimiters`, those of X12 are taken from the root element.
-Mapping.refuseDelimiters = function(root, delimiters) {
+MappingTable.refuseDelimiters = function(root, delimiters) {
     function x12(name, usual) { return String(root.attribute(name + 'Delimiter')) || usual; }
     function check(name, text) {
         var marks = delimiters;
@@ -961,21 +1030,21 @@ Mapping.refuseDelimiters = function(root, delimiters) {
                 marks.push(x12('subelement', ':'));
         }
         if (marks.some(function(mark) { return text.indexOf(mark) >= 0; }))
-            Mapping.fail('The value for ' + name + ' contains a delimiter of the outbound message.');
+            MappingTable.fail('The value for ' + name + ' contains a delimiter of the outbound message.');
     }
-    var set = Mapping.outbound.set;
-    Mapping.outbound.set = function(node, path, text) {
+    var set = MappingTable.outbound.set;
+    MappingTable.outbound.set = function(node, path, text) {
         check(String(path[path.length - 1]), text);
         set(node, path, text);
     };
     //if copies
     function checkCopy(node) {
         if (node.hasSimpleContent())
-            check(Mapping.e4x.nameOf(node), String(node));
-        Mapping.e4x.array(node.elements()).forEach(checkCopy);
+            check(MappingTable.e4x.nameOf(node), String(node));
+        MappingTable.e4x.array(node.elements()).forEach(checkCopy);
     }
-    var paste = Mapping.outbound.paste;
-    Mapping.outbound.paste = function(node, path, copy) {
+    var paste = MappingTable.outbound.paste;
+    MappingTable.outbound.paste = function(node, path, copy) {
         if (copy !== undefined)
             checkCopy(copy);
         paste(node, path, copy);
@@ -983,10 +1052,53 @@ Mapping.refuseDelimiters = function(root, delimiters) {
     //end
 };
 
+// Gives the elements of ISA their fixed widths, and each trailer of X12 its count and the control
+// number of its header.
+MappingTable.finishX12 = function(root) {
+    var e4x = MappingTable.e4x, format = MappingTable.outbound, widths = [2, 10, 2, 10, 2, 15, 2, 15, 6, 4, 1, 5, 9, 1, 1];
+    var controls = {ISA: 13, GS: 6, ST: 2}, headers = {IEA: 'ISA', GE: 'GS', SE: 'ST'}, open = {};
+    function pathTo(name, number) {
+        var element = name + (number < 10 ? '.0' : '.') + number;
+        return [element, element + '.1'];
+    }
+    function read(segment, number) { return format.get(segment, pathTo(e4x.nameOf(segment), number)); }
+    function write(segment, number, text) {
+        if (read(segment, number) !== text)
+            format.set(segment, pathTo(e4x.nameOf(segment), number), text);
+    }
+    function pad(segment, width, number) {
+        var text = read(segment, number).replace(/ +$/, ''), missing = width - text.length;
+        if (missing < 0)
+            MappingTable.fail('ISA-' + number + ' has more than ' + width + ' characters.');
+        var filling = new Array(missing + 1).join(number === 13 ? '0' : ' ');
+        write(segment, number, number === 13 ? filling + text : text + filling);
+    }
+
+    MappingTable.row = '';
+    e4x.array(root.elements()).forEach(function(segment) {
+        var name = e4x.nameOf(segment), header = open[headers[name]];
+        if (name === 'ISA')
+            widths.forEach(function(width, n) { pad(segment, width, n + 1); });
+        if (controls[name])
+            open[name] = {control: read(segment, controls[name]), count: 0};
+        var counted = name === 'GS' ? open.ISA : name === 'ST' ? open.GS : undefined;
+        if (counted)
+            counted.count++;
+        if (open.ST)
+            open.ST.count++;
+        if (!header)
+            return;
+        if (read(segment, 1) === '' || Number(read(segment, 1)) !== header.count)
+            write(segment, 1, String(header.count));
+        write(segment, 2, header.control);
+        open[headers[name]] = undefined;
+    });
+};
+
 // Delimited text. A column has its title in the header row, one of the data type's Column names, or
 // a name such as 'column2'.
-Mapping.csv = function(options) {
-    var e4x = Mapping.e4x;
+MappingTable.csv = function(options) {
+    var e4x = MappingTable.e4x;
     var rowCount = 0; // Saves a loop from listing the rows.
     var header = [], places = Object.create(null); // The titles, and the positions found in them.
     var checkedRow;
@@ -1007,7 +1119,7 @@ Mapping.csv = function(options) {
             return;
         width = header.length || Math.max(width, Number(sourceMap.get('batchColumns')) || 0);
         if (!e4x.array(row.children()).slice(width).every(e4x.isBlank, e4x))
-            Mapping.warn('irregular-row', 'A row has more columns than the header, so a value may be cut or shifted.');
+            MappingTable.refuse('irregular-row', 'A row has more columns than the header, so a value may be cut or shifted.');
     }
     // Returns the column's position from 0, which may be beyond the end of a short row.
     function position(row, name) {
@@ -1026,20 +1138,20 @@ Mapping.csv = function(options) {
         if (at >= 0 || numbered)
             return at >= 0 ? at : numbered[1] - 1;
         if (options.header)
-            Mapping.fail('The header row has no column "' + name + '".');
+            MappingTable.fail('The header row has no column "' + name + '".');
         at = options.names.indexOf(name);
         if (at >= 0 && row.child(at).length() > 0 && e4x.nameOf(row.child(at)[0]) === name)
             return at;
         var present = e4x.array(row.children()).map(e4x.nameOf);
         at = present.concat(options.names.slice(present.length)).indexOf(name);
-        return at >= 0 ? at : Mapping.fail('The Column names of the data type lack "' + name + '".');
+        return at >= 0 ? at : MappingTable.fail('The Column names of the data type lack "' + name + '".');
     }
     function widen(row, width) {
         for (var n = row.children().length(); n < width; n++)
             row.appendChild(e4x.create(options.names[n] || 'column' + (n + 1)));
         return row;
     }
-    var format = Mapping.paths({
+    var format = MappingTable.paths({
         hasHeader: options.header,
         keepsEmptyFields: true,
         list: function(node, name) {
@@ -1060,8 +1172,8 @@ Mapping.csv = function(options) {
             var added = node.child(rowCount++)[0];
             return options.header ? widen(added, titles(node).length) : added;
         },
-        firstText: Mapping.stringOf,
-        wholeText: Mapping.stringOf,
+        firstText: MappingTable.stringOf,
+        wholeText: MappingTable.stringOf,
         setText: function(node, text) { node.setChildren(text); },
         skipsBlank: function() { return true; }
     });
@@ -1070,7 +1182,7 @@ Mapping.csv = function(options) {
         if (root.child(1).length() > 0 && !e4x.isBlank(root.child(1)[0]))
             return;
         if (titles(root).join('') !== '' && names.some(function(name) { return titleIndex(name) < 0; }))
-            Mapping.warn('irregular-row', 'The first row was skipped as the header, but lacks a title that the table reads.');
+            MappingTable.warn('missing-value', 'The first row was skipped as the header, but lacks a title that the table reads.');
     };
     // This is the short way to a cell that the row of a loop has already.
     var openRow, cells;
@@ -1087,8 +1199,8 @@ Mapping.csv = function(options) {
         var cell = path.length === 1 ? cellOf(node, path[0]) : undefined;
         if (cell === undefined)
             return write(node, path, value);
-        cell.setChildren(Mapping.plain(value));
-        Mapping.row = '';
+        cell.setChildren(MappingTable.plain(value));
+        MappingTable.row = '';
     };
     //if removals
     format.discard = function(nodes) {
@@ -1103,7 +1215,7 @@ Mapping.csv = function(options) {
         if (options.header || options.names.length < 2 || row.child(1).length() > 0 || e4x.isBlank(row))
             return;
         if (/[,;|\t]/.test(String(row.child(0))) || (position(row, name) > 0 && row.parent().child(1).length() === 0))
-            Mapping.fail('The row has one column instead of ' + options.names.length + '. Check the column delimiter.');
+            MappingTable.fail('The row has one column instead of ' + options.names.length + '. Check the column delimiter.');
     }
     // Rows are often different patients, so their values are never joined.
     var read = format.read;
@@ -1118,7 +1230,7 @@ Mapping.csv = function(options) {
             });
         }
         if (cell !== undefined)
-            return Mapping.simple = String(cell);
+            return MappingTable.simple = String(cell);
         if (!e4x.isRoot(node) || typeof path[1] === 'number')
             return read(node, path);
         if (node.children().length() > 0)
@@ -1128,16 +1240,16 @@ Mapping.csv = function(options) {
             return read(row, path.slice(1));
         });
         if (rows.length > 0 && texts.length === 0)
-            Mapping.warn('missing-value', 'The message has only blank rows.');
+            MappingTable.warn('missing-value', 'The message has only blank rows.');
         if (texts.some(function(text) { return text !== '' && text !== texts[0]; }))
-            Mapping.warn('several-values', 'The rows have different values, and only the first was read.');
+            MappingTable.refuse('several-values', 'The rows have different values.');
         return texts[0] || '';
     };
     return format;
 };
 
 // JSON. An item is the place of a value, so that a loop can fill an array of strings too.
-Mapping.json = function() {
+MappingTable.json = function() {
     function Item(owner, key, outer) {
         this.owner = owner;
         this.key = key;
@@ -1156,7 +1268,7 @@ Mapping.json = function() {
         if (isNothing(valueOf(item)))
             item.owner[item.key] = isArray ? [] : {};
         if (isArray ? !Array.isArray(valueOf(item)) : !isObject(valueOf(item)))
-            Mapping.fail('The field cannot be written, because another kind of value is there.');
+            MappingTable.fail('The field cannot be written, because another kind of value is there.');
         return valueOf(item);
     }
     function find(node, path, creates) {
@@ -1225,7 +1337,7 @@ Mapping.json = function() {
             && (isArray || Object.keys(node).every(function(key) {
                 return key == path[0] || Object(node[key]) !== node[key];
             })))
-            Mapping.warn('several-values', 'The message is a list of several items, whose values were merged.');
+            MappingTable.refuse('several-values', 'The message is a list of several items, whose values would be merged.');
     }
     function texts(node, path) { return findAll(node, path).map(textOf); }
     // Returns the place of `item` in the text of the message, parsed with numbers as strings.
@@ -1255,7 +1367,7 @@ Mapping.json = function() {
     function copyOf(item) {
         var value = valueOf(item), copy = Array.isArray(value) ? [] : {};
         if (typeof value === 'number' || value instanceof Number)
-            return Mapping.decimal(textOf(item));
+            return MappingTable.decimal(textOf(item));
         if (!isObject(value) && !Array.isArray(value))
             return clone(value);
         Object.keys(value).forEach(function(key) { copy[key] = copyOf(new Item(value, key, item)); });
@@ -1293,11 +1405,11 @@ Mapping.json = function() {
         },
         read: function(node, path) {
             checkRecords(node, path);
-            return Mapping.repetitions(texts(node, path));
+            return MappingTable.repetitions(texts(node, path));
         },
         write: function(node, path, value) {
-            set(node, path, Mapping.plain(value));
-            Mapping.row = '';
+            set(node, path, MappingTable.plain(value));
+            MappingTable.row = '';
         },
     //if copies
         copy: function(node, path) {
@@ -1306,13 +1418,13 @@ Mapping.json = function() {
             var found = (typeof path[end] === 'string' ? findAll(node, path.slice(0, end)) : [node])
                 .map(function(owner) { return owner && find(owner, path.slice(end), false); })
                 .filter(function(item) { return item !== undefined; });
-            if (found.length > 1)
-                Mapping.warn('several-values', 'Only the first of several items was copied.');
+            if (found.some(function(item) { return textOf(item) !== textOf(found[0]); }))
+                MappingTable.refuse('several-values', 'The source has several items to copy, and they differ.');
             return copyOf(found[0]);
         },
         paste: function(node, path, copy) {
             set(node, path, copy);
-            Mapping.row = '';
+            MappingTable.row = '';
         },
     //end
     //if loops
@@ -1363,8 +1475,8 @@ Mapping.json = function() {
 // Finds and places the segments of an HL7 v2 message by its groups. In `structure`, parentheses
 // enclose a repeating group and * marks a repeating segment. A segment that the structure has no
 // place for belongs to the group that it follows.
-Mapping.segments = function(structure) {
-    var e4x = Mapping.e4x;
+MappingTable.segments = function(structure) {
+    var e4x = MappingTable.e4x;
     var top = {members: [], start: 0};
     // The name and the place of each segment. A place is a group and an index in its members.
     var names = [], places = [];
@@ -1652,15 +1764,15 @@ Mapping.segments = function(structure) {
 };
 
 // The escape sequences that have been read, by what a change of case makes of them.
-Mapping.spellings = Object.create(null);
+MappingTable.spellings = Object.create(null);
 
 // HL7 v2. Text is unescaped when it is read and escaped when it is written. Fields and components
 // are created in the order of their numbers, because OIE writes them in the order of the XML.
-Mapping.hl7 = function(structure) {
-    var e4x = Mapping.e4x;
+MappingTable.hl7 = function(structure) {
+    var e4x = MappingTable.e4x;
     //if groups
     var groups;
-    function segments() { return groups = groups || Mapping.segments(structure); }
+    function segments() { return groups = groups || MappingTable.segments(structure); }
     //end
     var codes = ['F', 'S', 'R', 'E', 'T', '.br', 'X0D'];
     var end = {}; // The last field and component of the segment that writeDirectly() has filled last.
@@ -1758,12 +1870,39 @@ Mapping.hl7 = function(structure) {
     //if values
     // Upper case and Lower case also reach formatting such as \H\ and \.sp\, which must keep its case.
     function noteSpelling(sequence) {
-        var known = Mapping.spellings;
+        var known = MappingTable.spellings;
         if (/^([HN]|\.[a-z]{2}[ +\d-]*|[XCMZ]\w+)$/.test(sequence)) {
             known[sequence.toUpperCase()] = known[sequence.toUpperCase()] || sequence;
             known[sequence.toLowerCase()] = known[sequence.toLowerCase()] || sequence;
         }
         known[sequence] = sequence;
+    }
+    //end
+    //if plainText
+    // Bytes outside ASCII are in the character set of MSH-18, which without one can only be UTF-8.
+    function textOfBytes(hex) {
+        var charset = format.get(msg, ['MSH', 0, 'MSH.18']);
+        if (charset === '8859/1')
+            return hex.replace(/../g, function(pair) { return String.fromCharCode(parseInt(pair, 16)); });
+        try {
+            return /^$|UNICODE|UTF-?8/i.test(charset) ? decodeURIComponent(hex.replace(/../g, '%$&')) : undefined;
+        } catch (notUtf8) {
+            return undefined;
+        }
+    }
+    // Returns undefined for what is no sequence of the standard, such as a folder in C:\temp\x.
+    function plainTextOf(sequence) {
+        var command = /^\.(sp|sk|ce|in|ti|fi|nf) *([+-]?\d{0,3})$/.exec(sequence);
+        if (command)
+            return new Array(Math.max(+(command[2] || 1), 0) + 1).join({sp: '\n', ce: '\n', sk: ' '}[command[1]] || '');
+        if (/^[HNP]$/.test(sequence))
+            return sequence === 'P' ? String(msg.child(0).child(1)).charAt(4) || '#' : '';
+        if (!/^(X([0-9A-F]{2})+|C[0-9A-F]{4}|M([0-9A-F]{2}){2,3})$/i.test(sequence))
+            return undefined;
+        var text = sequence.charAt(0) === 'X' ? textOfBytes(sequence.slice(1)) : undefined;
+        if (text === undefined)
+            MappingTable.refuse('unconverted-value', 'A value has an escape sequence for characters of an unknown set.');
+        return text;
     }
     //end
     // Returns the value of the content of a field, if `depth` is 1, or of a part.
@@ -1775,7 +1914,12 @@ Mapping.hl7 = function(structure) {
             return content.map(function(part) { return textOf(part, marks, depth + 1); })
                 .join(depth === 1 ? '\ufdd1' : '\ufdd2').replace(/[\ufdd1\ufdd2]+$/, '');
         }
-        return decode(content, marks, Mapping.stringOf, function(sequence) {
+        return decode(content, marks, MappingTable.stringOf, function(sequence) {
+    //if plainText
+            var plain = format.dropsFormatting ? plainTextOf(sequence) : undefined;
+            if (plain !== undefined)
+                return plain;
+    //end
     //if values
             noteSpelling(sequence);
     //end
@@ -1788,8 +1932,8 @@ Mapping.hl7 = function(structure) {
         var parts = text.split(depth === 1 ? '\ufdd1' : '\ufdd2');
         if (text === '' || depth > 2 || (depth === 2 && parts.length === 1)) {
             return text.replace(/^\ufdd0+|\ufdd0+$/g, '').split('\ufdd3').map(function(piece, n) {
-                piece = (n % 2 === 1 && Mapping.spellings[piece]) || piece;
-                return encode(Mapping.plain(piece.replace(/\ufdd0/g, '\n')), marks);
+                piece = (n % 2 === 1 && MappingTable.spellings[piece]) || piece;
+                return encode(MappingTable.plain(piece.replace(/\ufdd0/g, '\n')), marks);
             }).join(marks.charAt(3));
         }
         return parts.map(function(part) { return contentFor(part, marks, depth + 1); });
@@ -1860,7 +2004,7 @@ Mapping.hl7 = function(structure) {
     var topName; // The segment with which the path that is being read has just begun.
     //end
     //end
-    var format = Mapping.paths({
+    var format = MappingTable.paths({
         // The fields of several patients must not be mixed.
         isUnique: function(name) { return name === 'PID' || name === 'PV1'; },
         skipsBlank: function(name) { return depthOf(name) > 0; },
@@ -1894,7 +2038,7 @@ Mapping.hl7 = function(structure) {
             var list = e4x.named(node, name);
             var item = list.length() === 1 && e4x.isBlank(list[0]) ? list[0] : appendPart(node, name);
             if (pattern !== undefined)
-                fill(item, pattern, Mapping.stringOf);
+                fill(item, pattern, MappingTable.stringOf);
             return item;
         },
     //end
@@ -1954,7 +2098,7 @@ Mapping.hl7 = function(structure) {
                 if (segment === undefined) // It keeps its place, so that joined sources stay in step.
                     return [{isBlank: true}];
                 var list = format.findAll(segment, path.slice(field, part)).map(function(repetition, n, all) {
-                    return {node: format.find(repetition, path.slice(part), false),
+                    return {node: format.find(repetition, path.slice(part), false), item: repetition,
                             isBlank: all.length > 1 && e4x.isBlank(repetition)};
                 });
                 while (depthOf(e4x.nameOf(segment)) > 0)
@@ -1969,7 +2113,7 @@ Mapping.hl7 = function(structure) {
     //end
     //if hl7Output
         setText: function(node, text, path) {
-            fill(node, contentFor(text, delimitersOf(node), depthOf(e4x.nameOf(node))), Mapping.stringOf);
+            fill(node, contentFor(text, delimitersOf(node), depthOf(e4x.nameOf(node))), MappingTable.stringOf);
             if (isWholeField(path))
                 removeOtherRepetitions(node);
         }
@@ -1979,7 +2123,7 @@ Mapping.hl7 = function(structure) {
     // In a field without an index, repetitions stay repetitions.
     format.write = function(node, path, value) {
         if (writeDirectly(node, path, value)) {
-            Mapping.row = '';
+            MappingTable.row = '';
             return;
         }
         var end = value.indexOf('\ufdd0') < 0 ? 0
@@ -1990,7 +2134,7 @@ Mapping.hl7 = function(structure) {
             var repetition = path.slice(0, end).concat(n, path.slice(end));
             format.setText(format.find(node, repetition, true), texts[n], repetition);
         }
-        Mapping.row = '';
+        MappingTable.row = '';
     };
     //end
     //if ownSegments
@@ -2065,7 +2209,7 @@ Mapping.hl7 = function(structure) {
     format.copy = function(node, path, rule) {
         var items = isWholeField(path) ? format.findAll(node, path) : [format.findToCopy(node, path)];
         if (rule)
-            items = Mapping.choose(node, path, rule).map(function(value) { return value.node; });
+            items = MappingTable.choose(node, path, rule).map(function(value) { return value.node; });
         items = items.filter(function(item) { return item !== undefined; });
         var isSegment = items.length > 0 && depthOf(e4x.nameOf(items[0])) === 0;
         if (!isSegment && items.every(e4x.isBlank, e4x))
@@ -2093,7 +2237,7 @@ Mapping.hl7 = function(structure) {
             fill(copy.numbers ? appendPart(found, name + '.' + copy.numbers[n])
                      : n === 0 ? found : appendPart(found.parent(), name), content, recode);
         });
-        Mapping.row = '';
+        MappingTable.row = '';
     };
     //end
     return format;
@@ -2102,8 +2246,8 @@ Mapping.hl7 = function(structure) {
 // Describes the HL7 segments with these `names`. `find` returns the indexes of those called `name`
 // that belong to segment `n`, or undefined if its group lacks them. `numbers` has the set IDs.
 // The structure is the same for all types, so that the result never depends on a sample.
-Mapping.hl7Groups = function(names, root) {
-    var places = Mapping.segments('MSH SFT* MSA ERR* EVN SCH (PID PD1* NTE* (MRG PV1 PV2) NK1* PV1* PV2* AL1* DG1* '
+MappingTable.hl7Groups = function(names, root) {
+    var places = MappingTable.segments('MSH SFT* MSA ERR* EVN SCH (PID PD1* NTE* (MRG PV1 PV2) NK1* PV1* PV2* AL1* DG1* '
         + '(PR1 ROL*) GT1* (IN1 IN2 IN3*) (FT1 (PR1 ROL*)) (ORC OBR NTE* (TQ1 TQ2*) RXO RXE RXD RXC* '
         + '(RXA RXR* (OBX NTE*)) RXR* (OBX NTE*) (SPM OBX*))) (RGS AIS* AIG* AIL* AIP*)').placesIn(root);
     var all = {}, counts = {}, numbers = [], owners = [], notes = [];
@@ -2156,7 +2300,7 @@ Mapping.hl7Groups = function(names, root) {
 
 // Likewise for X12. The groups are the envelopes, the transaction, HL, claims and service lines.
 // With `isInside`, `find` returns only the segments of the item that begins at `n`.
-Mapping.x12Groups = function(names) {
+MappingTable.x12Groups = function(names) {
     var starts = {ISA: 1, GS: 2, ST: 3, HL: 4, LX: 5, CLP: 6, CLM: 6, SVC: 7};
     var ends = {IEA: 2, GE: 3, SE: 4, PLB: 4};
     var group = {rank: 0, own: {}}, groups = [], numbers = [], counts = {}, claimCounts = {};
@@ -2218,8 +2362,8 @@ Mapping.x12Groups = function(names) {
 };
 
 // Lets the inbound format find the segments that belong to another, by one of those two functions.
-Mapping.useGroups = function(describe) {
-    var format = Mapping.inbound, e4x = Mapping.e4x, segments = [], groups;
+MappingTable.useGroups = function(describe) {
+    var format = MappingTable.inbound, e4x = MappingTable.e4x, segments = [], groups;
     function indexOf(segment) {
         var root = segment.parent(), n = segment.childIndex();
         if (segments[n] !== segment || root.child(segments.length - 1).length() === 0 || root.child(segments.length).length() > 0) {
@@ -2240,15 +2384,15 @@ Mapping.useGroups = function(describe) {
 };
 
 // Makes a path that leads from one X12 segment to another stay within the item of the first.
-Mapping.readWithinItems = function() {
-    var format = Mapping.inbound, list = format.list, isListing = false, warned = {};
+MappingTable.readWithinItems = function() {
+    var format = MappingTable.inbound, list = format.list, isListing = false, warned = {};
     format.list = function(node, name, creates) {
-        if (name.length > 3 || name.charAt(0) === '@' || Mapping.e4x.isRoot(node))
+        if (name.length > 3 || name.charAt(0) === '@' || MappingTable.e4x.isRoot(node))
             return list(node, name, creates);
         var found = format.ownSegments(node, name, isListing);
-        if (!found && !isListing && warned[name] !== Mapping.row) {
-            warned[name] = Mapping.row;
-            Mapping.warn('missing-value', 'A ' + Mapping.e4x.nameOf(node) + ' segment has no ' + name + ' of its own.');
+        if (!found && !isListing && warned[name] !== MappingTable.row) {
+            warned[name] = MappingTable.row;
+            MappingTable.warn('missing-value', 'A ' + MappingTable.e4x.nameOf(node) + ' segment has no ' + name + ' of its own.');
         }
         return found || [];
     };
@@ -2256,7 +2400,7 @@ Mapping.readWithinItems = function() {
     // A claim without service lines is not unusual, and must not get those of the header.
     var all = format.all;
     format.all = function(node, path) {
-        if (Mapping.e4x.isRoot(node))
+        if (MappingTable.e4x.isRoot(node))
             format.forgetGroups();
         isListing = true;
         var items = all(node, path);
@@ -2269,9 +2413,9 @@ Mapping.readWithinItems = function() {
 // Calls `change` with each segment at `path` and its set ID. A path from that to another segment
 // stays within its group. If the group lacks the other, the segment is not changed. Returns how
 // many segments there are.
-Mapping.eachSegment = function(node, path, change) {
-    var format = Mapping.inbound, row = Mapping.row, list = format.list, paste = format.paste;
-    var items = path.length === 1 ? Mapping.e4x.array(list(node, path[0])) : [format.find(node, path, false)];
+MappingTable.eachSegment = function(node, path, change) {
+    var format = MappingTable.inbound, row = MappingTable.row, list = format.list, paste = format.paste;
+    var items = path.length === 1 ? MappingTable.e4x.array(list(node, path[0])) : [format.find(node, path, false)];
     var current, lacking, store = format.write, writes = [];
     if (path.length === 1)
         format.forgetGroups();
@@ -2284,20 +2428,20 @@ Mapping.eachSegment = function(node, path, change) {
     };
     format.paste = function(to, keys, copy) {
         store = paste;
-        Mapping.writeLater(to, keys, copy);
+        MappingTable.writeLater(to, keys, copy);
     };
 
     items.forEach(function(item) {
         current = item;
         lacking = undefined;
-        Mapping.row = row;
-        Mapping.pendingWrites = [];
+        MappingTable.row = row;
+        MappingTable.pendingWrites = [];
         change(item, format.numberOf(item));
-        Mapping.row = row;
+        MappingTable.row = row;
         if (lacking)
-            Mapping.warn('missing-value', 'A segment has no ' + lacking + ' in its group, and was not changed.');
-        else if (Mapping.pendingWrites.length > 0)
-            writes.push(Mapping.pendingWrites[0]);
+            MappingTable.warn('missing-value', 'A segment has no ' + lacking + ' in its group, and was not changed.');
+        else if (MappingTable.pendingWrites.length > 0)
+            writes.push(MappingTable.pendingWrites[0]);
     });
 
     format.list = list;
@@ -2305,19 +2449,19 @@ Mapping.eachSegment = function(node, path, change) {
     if (format.forgetFields)
         format.forgetFields();
     writes.forEach(function(pending) {
-        Mapping.row = row;
+        MappingTable.row = row;
         store(pending.node, pending.path, pending.value);
     });
-    Mapping.row = '';
+    MappingTable.row = '';
     return items.length;
 };
 
 // Returns an item that was taken out of the template, or undefined if it had none there.
-Mapping.templateItem = function(path) {
-    return Mapping.templateItem['/' + path.join('\n')];
+MappingTable.templateItem = function(path) {
+    return MappingTable.templateItem['/' + path.join('\n')];
 };
 
 // Takes an item out of the template, so that a loop can start each new item as its copy.
-Mapping.takeTemplateItem = function(root, path) {
-    Mapping.templateItem['/' + path.join('\n')] = Mapping.outbound.take(root, path);
+MappingTable.takeTemplateItem = function(root, path) {
+    MappingTable.templateItem['/' + path.join('\n')] = MappingTable.outbound.take(root, path);
 };

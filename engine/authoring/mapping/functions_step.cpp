@@ -2,16 +2,20 @@
 #include "engine/authoring/mapping/functions_step.h"
 
 #include "engine/authoring/mapping/condition_code.h"
+#include "engine/authoring/mapping/date_formats.h"
 #include "engine/authoring/mapping/functions_text.h"
 #include "engine/authoring/mapping/hl7_messages.h"
+#include "engine/authoring/mapping/migration/earlier_functions.h"
 #include "engine/authoring/mapping/own_segments.h"
 #include "engine/authoring/mapping/row_text.h"
 #include "engine/authoring/mapping/row_writer.h"
 #include "engine/authoring/mapping/script_text.h"
 #include "engine/base/literals.h"
+#include "engine/model/config/hidden_steps.h"
 
 #include <QCryptographicHash>
 #include <QRegularExpression>
+#include <QTimeZone>
 
 #include <algorithm>
 #include <map>
@@ -27,34 +31,40 @@ const char lastRemark[] = "// Keep this step last. It checks and finishes the ro
 // Without a template there is no outbound format, so this line keeps the user's choice.
 const char laterHeaderRemark[] = "// An outbound template will begin with a header row.";
 
-QByteArray withChecksum(const QByteArray &body)
+// White space is no edit.
+QByteArray titleFor(const QByteArray &body)
 {
+    const QByteArray code = body.simplified().replace(' ', QByteArray());
     return functionsTitle
-        + QCryptographicHash::hash(body, QCryptographicHash::Sha256).toHex().left(8) + '\n' + body;
-}
-
-QByteArray withoutRemark(const PropertyTree &step)
-{
-    const QByteArray script = step.value("script");
-    return script.startsWith(functionsRemark) ? script.mid(qstrlen(functionsRemark)) : script;
+        + QCryptographicHash::hash(code, QCryptographicHash::Sha256).toHex().left(8);
 }
 
 bool hasFunctionsTitle(const PropertyTree &step)
 {
-    return withoutRemark(step).startsWith(functionsTitle);
+    return definesTableFunctions(step.value("script")) && !definesEarlierFunctions(step);
+}
+
+// The statements at the end of the first step, which name the object of their version.
+QString setupIn(const PropertyTree &step)
+{
+    const QByteArray script = step.value("script");
+    if (!definesTableFunctions(script))
+        return {};
+    QString setup = QString::fromUtf8(script.mid(script.lastIndexOf(".inbound = ")));
+    return setup.replace(earlierFunctionsObject + u'.', u"MappingTable."_s);
 }
 
 QString formatScript(const Format &format)
 {
     switch (format.kind) {
     case Format::Kind::Hl7:
-        return u"Mapping.hl7(%1)"_s.arg(
+        return u"MappingTable.hl7(%1)"_s.arg(
             literal(format.structure.isEmpty() ? commonHl7Structure() : format.structure));
     case Format::Kind::Csv:
-        return u"Mapping.csv({header: %1, names: [%2]})"_s.arg(
+        return u"MappingTable.csv({header: %1, names: [%2]})"_s.arg(
             format.hasHeader ? u"true"_s : u"false"_s, literals(format.columnNames));
-    case Format::Kind::Xml: return u"Mapping.xml()"_s;
-    case Format::Kind::Json: return u"Mapping.json()"_s;
+    case Format::Kind::Xml: return u"MappingTable.xml()"_s;
+    case Format::Kind::Json: return u"MappingTable.json()"_s;
     case Format::Kind::Other: break;
     }
     return u"null"_s;
@@ -77,7 +87,7 @@ QString textOf(const std::vector<PropertyTree> &elements, StepFilter filter)
 QStringList takeStatements(const std::vector<PropertyTree> &steps)
 {
     static const QRegularExpression use(
-        uR"(Mapping\.templateItem\((\[(?:'(?:[^'\\]|\\.)*'|[\d, ])*\])\))"_s);
+        uR"(MappingTable\.templateItem\((\[(?:'(?:[^'\\]|\\.)*'|[\d, ])*\])\))"_s);
     static const QRegularExpression index(uR"((?<=[\[ ])\d+(?=[,\]]))"_s);
     std::map<QString, QString, std::greater<>> statements;
     for (auto matches = use.globalMatch(textOf(steps, StepFilter::Enabled)); matches.hasNext();) {
@@ -90,7 +100,7 @@ QStringList takeStatements(const std::vector<PropertyTree> &steps)
                 + match.captured().rightJustified(10, u'0');
             copied = match.capturedEnd();
         }
-        statements[key] = u"Mapping.takeTemplateItem(tmp, %1);"_s.arg(path);
+        statements[key] = u"MappingTable.takeTemplateItem(tmp, %1);"_s.arg(path);
     }
 
     QStringList ordered;
@@ -101,18 +111,23 @@ QStringList takeStatements(const std::vector<PropertyTree> &steps)
 
 QStringList setupStatements(const Table &table)
 {
-    QStringList statements{u"Mapping.inbound = %1;"_s.arg(formatScript(table.inbound)),
-                           u"Mapping.outbound = %1;"_s.arg(table.isInPlace
-                                                               ? u"Mapping.inbound"_s
-                                                               : formatScript(table.outbound))};
+    QStringList statements{
+        u"MappingTable.inbound = %1;"_s.arg(formatScript(table.inbound)),
+        u"MappingTable.outbound = %1;"_s.arg(table.isInPlace ? u"MappingTable.inbound"_s
+                                                             : formatScript(table.outbound))};
     if (table.isInPlace && table.outbound.hasHeader)
         statements << QLatin1String(laterHeaderRemark);
     if (!table.isInPlace && table.inbound.kind == Format::Kind::Hl7
         && table.outbound.kind != Format::Kind::Hl7)
-        statements << u"Mapping.readNullsAsEmpty();"_s;
+        statements << u"MappingTable.readAsPlainText();"_s;
+    if (!table.zone.isEmpty() || needsZone(table.rows)) {
+        const QString zone = table.zone.isEmpty() ? QString::fromUtf8(QTimeZone::systemTimeZoneId())
+                                                  : table.zone;
+        statements << u"MappingTable.zone = %1;"_s.arg(literal(zone));
+    }
     if (table.delimiters) {
-        statements << u"Mapping.refuseDelimiters(%1, [%2]);"_s.arg(Scope{table}.root(Side::Target),
-                                                                   literals(*table.delimiters));
+        statements << u"MappingTable.refuseDelimiters(%1, [%2]);"_s.arg(
+            Scope{table}.root(Side::Target), literals(*table.delimiters));
     }
     return statements;
 }
@@ -125,12 +140,12 @@ QStringList groupStatements(const std::vector<PropertyTree> &steps, const Table 
     const QString code = textOf(steps, StepFilter::All);
     const bool readsItems = isX12(table.inbound) && code.contains(fromSegment);
     QStringList statements;
-    if (readsItems || code.contains(u"Mapping.eachSegment(")) {
-        statements << u"Mapping.useGroups(Mapping.%1);"_s.arg(
+    if (readsItems || code.contains(u"MappingTable.eachSegment(")) {
+        statements << u"MappingTable.useGroups(MappingTable.%1);"_s.arg(
             isX12(table.inbound) ? u"x12Groups"_s : u"hl7Groups"_s);
     }
     if (readsItems)
-        statements << u"Mapping.readWithinItems();"_s;
+        statements << u"MappingTable.readWithinItems();"_s;
     return statements;
 }
 
@@ -143,9 +158,8 @@ void addReadChecks(const std::vector<Row> &rows, const Scope &scope, QStringList
             loop && row.isEnabled && !loop->condition && row.isGenerated)
             addReadChecks(row.rows, scope.inside(*loop), statements);
         const auto *assignment = std::get_if<Assignment>(&row.content);
-        if (!assignment || !row.isEnabled || !row.isGenerated || row.isOutdated
-            || assignment->condition || scope.levels.empty()
-            || assignment->copy == Assignment::Copy::Whole)
+        if (!assignment || !row.isEnabled || !row.isGenerated || assignment->condition
+            || scope.levels.empty() || assignment->copy == Assignment::Copy::Whole)
             continue;
         for (const Source &source : assignment->sources) {
             Path field = source.field;
@@ -162,15 +176,25 @@ void addReadChecks(const std::vector<Row> &rows, const Scope &scope, QStringList
 
             const QString target = literal(targetText(*assignment, scope.table));
             const Path groups = firstParts(source.field, source.field.size() - field.size() + 1);
-            // Rows of version 1.2 may run with an edited copy of its functions.
-            if (isOwn && source.pick != Source::Pick::Joined)
-                statements << u"Mapping.inbound.checkGroups(%1, [%2], [%3]);"_s.arg(
+            if (isOwn)
+                statements << u"MappingTable.inbound.checkGroups(%1, [%2], [%3]);"_s.arg(
                     target, pathKeys(groups), pathKeys(field));
             else
-                statements << u"Mapping.inbound.checkRead(%1, [%2]);"_s.arg(target,
-                                                                            pathKeys(field));
+                statements << u"MappingTable.inbound.checkRead(%1, [%2]);"_s.arg(target,
+                                                                                 pathKeys(field));
         }
     }
+}
+
+bool writesFields(const std::vector<Row> &rows)
+{
+    return std::ranges::any_of(rows, [](const Row &row) {
+        const auto *assignment = std::get_if<Assignment>(&row.content);
+        const auto *loop = std::get_if<Loop>(&row.content);
+        const bool hasTarget = (assignment && !assignment->target.empty())
+            || (loop && !loop->target.empty());
+        return row.isEnabled && ((row.isGenerated && hasTarget) || writesFields(row.rows));
+    });
 }
 
 bool hasHandwrittenRows(const std::vector<Row> &rows)
@@ -205,19 +229,20 @@ QStringList conditionsFor(const QString &code, const Table &table)
     QStringList conditions;
     for (const auto &[condition, call] :
          {std::pair(u"loops"_s, u"bound.all("_s), std::pair(u"copies"_s, u"bound.copy("_s),
-          std::pair(u"matches"_s, u"{take: 'match"_s), std::pair(u"tests"_s, u"], test: {"_s),
-          std::pair(u"matchedItems"_s, u"Mapping.eachMatch("_s),
-          std::pair(u"ownSegments"_s, u"Mapping.eachSegment("_s),
-          std::pair(u"unescapes"_s, u"Mapping.unescape("_s),
-          std::pair(u"removals"_s, u"Mapping.remove("_s),
-          std::pair(u"templateItems"_s, u"Mapping.templateItem("_s)}) {
+          std::pair(u"matches"_s, u"], test: {"_s), std::pair(u"zones"_s, u".takeUsedZone("_s),
+          std::pair(u"plainText"_s, u"MappingTable.readAsPlainText("_s),
+          std::pair(u"matchedItems"_s, u"MappingTable.eachMatch("_s),
+          std::pair(u"ownSegments"_s, u"MappingTable.eachSegment("_s),
+          std::pair(u"unescapes"_s, u"MappingTable.unescape("_s),
+          std::pair(u"removals"_s, u"MappingTable.remove("_s),
+          std::pair(u"templateItems"_s, u"MappingTable.templateItem("_s)}) {
         if (code.contains(call))
             conditions << condition;
     }
 
     // Loops that only pass the first texts of fields on need a small part of the functions.
     static const QRegularExpression otherUse(
-        uR"((?<!bound = )Mapping\.(?!(in|out)bound = |readNullsAsEmpty|inbound\.(all|get)\()"
+        uR"((?<!bound = )MappingTable\.(?!(in|out)bound = |readAsPlainText|inbound\.(all|get)\()"
         R"((msg|inItem\d+), \[('[\w.]+'|\d+|, )*\]\)))"_s);
     static const QRegularExpression groupPath(uR"((inItem\d+, \[|'\w{3}', (\d+, )?)'\w{3}')"_s);
     const bool needsValues = table.inbound.kind != Format::Kind::Hl7 || code.contains(otherUse);
@@ -234,7 +259,7 @@ QStringList conditionsFor(const QString &code, const Table &table)
     return conditions;
 }
 
-// A member of the object Mapping.
+// A member of the object MappingTable.
 struct Definition
 {
     QString text;
@@ -250,8 +275,7 @@ Definition withConditions(const QString &paragraph, const QStringList &condition
         const QString code = line.trimmed();
         if (code.startsWith(u"//if ")) {
             levels.push_back(conditions.contains(code.mid(5)));
-            // Steps also run without the parts that only add a check, and earlier versions always
-            // wrote the other two.
+            // An edited copy is not asked for the parts that are too common to tell apart.
             static const QStringList unmarked{u"hl7"_s, u"scripts"_s, u"values"_s, u"groups"_s};
             startsPart = !unmarked.contains(code.mid(5));
         } else if (code == u"//end") {
@@ -270,7 +294,7 @@ Definition withConditions(const QString &paragraph, const QStringList &condition
 std::vector<Definition> definitionsFor(QString code, const Table &table)
 {
     static const QRegularExpression boundary(uR"(\n\n(?=\S))"_s);
-    static const QRegularExpression name(uR"(\n(Mapping\.\w+) = )"_s);
+    static const QRegularExpression name(uR"(\n(MappingTable\.\w+) = )"_s);
     const QString testing = conditionFunctions(table.inbound, CodeHost::Table)
         + u"    return {valuesOf: valuesOf, holds: holds};\n"_s;
     const QStringList paragraphs = QString::fromUtf8(mappingFunctions)
@@ -295,34 +319,41 @@ std::vector<Definition> definitionsFor(QString code, const Table &table)
 
 bool isFunctionsStep(const PropertyTree &step)
 {
-    const QByteArray script = withoutRemark(step);
-    return hasFunctionsTitle(step) && step.flag("enabled", true)
-        && script == withChecksum(script.mid(script.indexOf('\n') + 1));
+    if (!hasFunctionsTitle(step) || !step.flag("enabled", true))
+        return false;
+    const QByteArray script = step.value("script");
+    const qsizetype title = script.indexOf(functionsTitle);
+    const qsizetype body = script.indexOf('\n', title);
+    return title >= 0 && script.mid(title).startsWith(titleFor(script.mid(body)));
 }
 
 bool hasOtherCsvSettings(const PropertyTree &step, const Table &table)
 {
-    const QString inbound = step.string("script").section(u"\nMapping.inbound = "_s, 1);
-    return table.inbound.kind == Format::Kind::Csv && hasFunctionsTitle(step)
-        && inbound.startsWith(u"Mapping.csv({header")
-        && !inbound.startsWith(formatScript(table.inbound));
+    TextCursor setup(setupIn(step));
+    return table.inbound.kind == Format::Kind::Csv && setup.skip(u".inbound = ")
+        && setup.rest().startsWith(u"MappingTable.csv({header")
+        && !setup.rest().startsWith(formatScript(table.inbound));
 }
 
 bool isLastStep(const PropertyTree &step)
 {
     static const QRegularExpression statements(
-        uR"(\A(\nMapping\.inbound\.check(?:Read|Groups)\(.*\]\);)*(\n(msg|tmp) = Mapping\.withDigits\(\3\);)?\z)"_s);
+        uR"(\A.*(\s+(MappingTable\.(inbound\.check(Read|Groups)|finishX12)\(.*\))"
+        R"(|(msg|tmp) = MappingTable\.withDigits\(\5\));)+\s*\z)"_s);
     const QByteArray script = step.value("script");
-    return script.startsWith(lastRemark) && step.flag("enabled", true)
-        && QString::fromUtf8(script.mid(qstrlen(lastRemark) - 1)).contains(statements);
+    return script.startsWith(QByteArrayView(lastRemark).chopped(1)) && step.flag("enabled", true)
+        && QString::fromUtf8(script).contains(statements);
 }
 
 void readFormatSettings(const PropertyTree &step, Table &table)
 {
-    if (!hasFunctionsTitle(step))
+    const QString setup = setupIn(step);
+    if (setup.isEmpty())
         return;
-    const auto read = [script = step.string("script")](const QString &side, Format &format) {
-        TextCursor text(script.section(u"\nMapping.%1 = Mapping."_s.arg(side), 1));
+    if (TextCursor zone(setup.section(u"MappingTable.zone = "_s, 1)); !zone.rest().isEmpty())
+        table.zone = zone.string().value_or(QString());
+    const auto read = [&setup](const QString &side, Format &format) {
+        TextCursor text(setup.section(u".%1 = MappingTable."_s.arg(side), 1));
         if (format.kind == Format::Kind::Hl7 && text.skip(u"hl7("))
             format.structure = text.string().value_or(QString());
         if (format.structure == commonHl7Structure())
@@ -342,26 +373,36 @@ void readFormatSettings(const PropertyTree &step, Table &table)
 Result<void> addHelperSteps(std::vector<PropertyTree> &steps, const Table &table)
 {
     static const QRegularExpression keepsDigits(
-        uR"(Mapping\.decimal\(|Mapping\.row = .*\nMapping\.outbound\.paste\()"_s);
+        uR"(MappingTable\.decimal\(|MappingTable\.row = .*\nMappingTable\.outbound\.paste\()"_s);
+    if (!table.zone.isEmpty() && !QTimeZone::isTimeZoneIdAvailable(table.zone.toUtf8())) {
+        return Error{ErrorCode::Invalid,
+                     u"\"%1\" is not a time zone such as America/Chicago."_s.arg(table.zone)};
+    }
+
     QStringList last;
     if (!table.isInPlace)
         addReadChecks(table.rows, {table}, last);
     QStringList setup = setupStatements(table) + groupStatements(steps, table)
         + takeStatements(steps);
     if (!last.isEmpty())
-        setup << u"Mapping.noteValues();"_s;
+        setup << u"MappingTable.noteValues();"_s;
     if (table.targetFormat().kind == Format::Kind::Json
         && textOf(steps, StepFilter::All).contains(keepsDigits))
-        last << u"%1 = Mapping.withDigits(%1);"_s.arg(Scope{table}.root(Side::Target));
+        last << u"%1 = MappingTable.withDigits(%1);"_s.arg(Scope{table}.root(Side::Target));
+    if (isX12(table.targetFormat()) && writesFields(table.rows))
+        last << u"MappingTable.finishX12(%1);"_s.arg(Scope{table}.root(Side::Target));
     if (!last.isEmpty())
         steps.push_back(
             javaScriptStep(u"End of the mapping"_s, QLatin1String(lastRemark) + last.join(u'\n')));
+    if (table.inbound.kind == Format::Kind::Csv)
+        setup << u"MappingTable.watchRows();"_s;
+
     const auto edited = std::ranges::find_if(steps, hasFunctionsTitle);
     QStringList needed = setup;
-    QString script = u"var Mapping = {};\n\n"_s;
+    QString script = u"var MappingTable = {};\n\n"_s;
     const QString code = setup.join(u'\n') + textOf(steps, StepFilter::All);
     for (const Definition &definition : definitionsFor(code, table)) {
-        // An edited copy may be of an earlier version, whose functions have other helpers.
+        // An edited copy may have other helpers.
         if (code.contains(definition.landmarks.front().chopped(2))
             || definition.landmarks.size() > 1)
             needed << definition.landmarks;
@@ -370,10 +411,10 @@ Result<void> addHelperSteps(std::vector<PropertyTree> &steps, const Table &table
 
     if (edited == steps.end()) {
         if (table.inbound.hasHeader)
-            setup << u"Mapping.inbound.expectTitles(msg, [%1]);"_s.arg(
+            setup << u"MappingTable.inbound.expectTitles(msg, [%1]);"_s.arg(
                 literals(titlesReadBy(table.rows)));
-        const QByteArray whole = functionsRemark
-            + withChecksum(QString(script + setup.join(u'\n')).toUtf8());
+        const QByteArray body = QString(script + setup.join(u'\n')).toUtf8();
+        const QByteArray whole = functionsRemark + titleFor(body) + '\n' + body;
         // Errors leave out the step with this name; see script/realm/script_failure.cpp.
         steps.insert(steps.begin(),
                      javaScriptStep(u"Mapping functions"_s, QString::fromUtf8(whole)));

@@ -27,10 +27,10 @@ bool standsForSeveralHl7Items(const PathPart &part)
 std::vector<Path> listsSelectedBy(const Source &source, const Format &format)
 {
     const Path &field = source.field;
-    if (!isQualified(source) || source.qualifier.up >= field.size())
+    if (!source.where || source.where->up >= field.size())
         return {};
 
-    const size_t length = field.size() - source.qualifier.up;
+    const size_t length = field.size() - source.where->up;
     std::vector<size_t> lengths;
     if (format.kind == Format::Kind::Hl7) {
         const size_t segments = leadingSegments(field);
@@ -45,7 +45,7 @@ std::vector<Path> listsSelectedBy(const Source &source, const Format &format)
     } else {
         if (!field[length - 1].name.startsWith(u'@'))
             lengths = {length};
-        if (source.qualifier.key.empty())
+        if (source.where->key.empty())
             lengths.push_back(length - 1);
         if (format.records == RecordLayout::Segments)
             lengths.push_back(1);
@@ -119,11 +119,10 @@ bool fillsRepetitions(const Assignment &assignment)
 {
     return std::ranges::any_of(assignment.sources, [](const Source &source) {
         const Path &field = source.field;
-        if (source.pick == Source::Pick::First)
+        if (source.pick == Source::Pick::First || source.pick == Source::Pick::Only)
             return false;
-        const size_t first = isQualified(source)
-            ? field.size() - std::min(source.qualifier.up, field.size())
-            : 0;
+        const size_t first = source.where ? field.size() - std::min(source.where->up, field.size())
+                                          : 0;
         return std::any_of(field.begin() + qsizetype(first), field.end(), standsForSeveralHl7Items);
     });
 }
@@ -132,29 +131,16 @@ bool fillsRepetitions(const Assignment &assignment)
 
 bool MatchedItems::hasConditionOf(const Source &other) const
 {
-    return isQualified(other) && qualifierField(other) == qualifierField(source)
-        && qualifierFor({}, {}, other.qualifier) == qualifierFor({}, {}, source.qualifier);
-}
-
-bool isQualified(const Source &source)
-{
-    return source.pick == Source::Pick::Match || source.pick == Source::Pick::MatchOrNone;
+    return other.where && qualifierField(other) == qualifierField(source)
+        && qualifierFor({}, {}, *other.where) == qualifierFor({}, {}, *source.where);
 }
 
 std::optional<MatchedItems> matchedItems(const Assignment &assignment, const Table &table)
 {
     const std::optional<SharedList> shared = sharedListOf(assignment, table);
-    if (!shared || assignment.hasUnconfirmedTarget || shared->targetItem != shared->items.list)
+    if (!shared || shared->targetItem != shared->items.list)
         return std::nullopt;
     return shared->items;
-}
-
-bool mayMeanMatchedItem(const Assignment &assignment, const Table &table)
-{
-    const std::optional<SharedList> shared = sharedListOf(assignment, table);
-    return shared && std::ranges::all_of(shared->targetItem, [&](const PathPart &part) {
-               return part.index <= 0 || std::ranges::count(shared->items.list, part) > 0;
-           });
 }
 
 Assignment withMatchedTarget(Assignment assignment, const Table &table)
@@ -164,7 +150,6 @@ Assignment withMatchedTarget(Assignment assignment, const Table &table)
         target.insert(target.end(), assignment.target.begin() + std::ssize(shared->targetItem),
                       assignment.target.end());
         assignment.target = target;
-        assignment.hasUnconfirmedTarget = false;
     }
     return assignment;
 }

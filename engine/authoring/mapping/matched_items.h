@@ -20,14 +20,8 @@ struct MatchedItems
     bool hasConditionOf(const Source &other) const;
 };
 
-/// Returns whether `source` takes the values that its qualifier selects.
-bool isQualified(const Source &source);
-
 /// Returns the items that `assignment` reads and writes one by one, or nothing if it runs once.
 std::optional<MatchedItems> matchedItems(const Assignment &assignment, const Table &table);
-
-/// Returns whether the target is in the matching item or in the first item of the same list.
-bool mayMeanMatchedItem(const Assignment &assignment, const Table &table);
 
 /// Moves the target into the matching item, if it is in any item of the same list.
 Assignment withMatchedTarget(Assignment assignment, const Table &table);

@@ -52,8 +52,8 @@ std::vector<Path *> fieldsOf(Assignment &assignment)
     std::vector<Path *> fields;
     for (Source &source : assignment.sources)
         fields.push_back(&source.field);
-    if (assignment.condition)
-        fields.push_back(&assignment.condition->subject.field);
+    for (auto *condition : partsOf(assignment.condition))
+        fields.push_back(&condition->subject.field);
     return fields;
 }
 
@@ -61,7 +61,7 @@ Assignment readingGroupOf(const Path &list, Assignment assignment, const Table &
 {
     const Path target = assignment.target;
     assignment.target = concatenated(list, target, segmentCount(target));
-    assignment.hasUnconfirmedTarget = assignment.isForEverySegment = false;
+    assignment.isForEverySegment = false;
     for (Path *field : fieldsOf(assignment))
         *field = seenFrom(list, target, *field);
 

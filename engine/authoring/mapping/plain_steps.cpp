@@ -138,9 +138,9 @@ std::optional<Assignment> guessPlainAssignment(const QString &script)
         return std::nullopt;
     Source source = match.hasCaptured(6) ? Source{Source::Kind::Field, plainPath(match, 6)}
                                          : Source{Source::Kind::Constant, {}, match.captured(5)};
-    // A plain step copies all repetitions, which only version 1.2 did into any field.
+    // A plain step copies all repetitions.
     if (!source.field.empty() && !keepsRepetitionsApart(plainPath(match, 1), Format::Kind::Hl7))
-        source.pick = Source::Pick::Joined;
+        return std::nullopt;
     return Assignment{.target = plainPath(match, 1),
                       .sources = {source},
                       .copy = match.hasCaptured(10) ? Assignment::Copy::Whole

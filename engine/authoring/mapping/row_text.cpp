@@ -43,7 +43,7 @@ QString hl7FieldText(const Path &path, FirstItem first)
 QString conversionLines(const Conversion &conversion)
 {
     static const QStringList names =
-        u"Date,Upper case,Lower case,Trim,Default,Table of codes,Number,Boolean,Expression"_s.split(
+        u"Date,Upper case,Lower case,Trim,Default,Table of codes,Number,Boolean,JavaScript"_s.split(
             u',');
     QString text = names.at(int(conversion.kind));
     if (conversion.kind == Conversion::Kind::Date)
@@ -52,11 +52,14 @@ QString conversionLines(const Conversion &conversion)
         text += u' ' + conversion.expression;
     for (const auto &[from, to] : conversion.codes)
         text += u"\n    %1 → %2"_s.arg(quotedConstant(from), quotedConstant(to));
-    if (conversion.keepsOtherCodes)
-        text += u"\n    Other codes stay"_s;
+    const QString others = conversion.kind == Conversion::Kind::Codes ? u"\n    Other codes"_s
+                                                                      : u"\n    Other values"_s;
     if (conversion.fallback) {
-        text += (conversion.kind == Conversion::Kind::Codes ? u"\n    Other codes → "_s : u" "_s)
-            + quotedConstant(*conversion.fallback);
+        text += (conversion.kind == Conversion::Kind::Default ? QString()
+                                                              : QString(others + u" →"_s))
+            + u' ' + quotedConstant(*conversion.fallback);
+    } else if (conversion.keepsOthers) {
+        text += others + u" stay"_s;
     }
     return text;
 }
@@ -66,28 +69,19 @@ QString pickedFieldText(const Source &source, const Format &inbound, PathRoot ro
     const QString field = root == PathRoot::Shown
         ? testedFieldText(source.field, inbound)
         : fieldText(source.field, inbound, FirstItem::Named);
-    switch (source.pick) {
-    case Source::Pick::Unchosen:
-    case Source::Pick::Joined: return field;
-    case Source::Pick::First: return u"first of "_s + field;
-    case Source::Pick::All: return u"all of "_s + field;
-    case Source::Pick::Match:
-    case Source::Pick::MatchOrNone: break;
-    }
-
-    return field + u" where "_s
-        + selectionsLabel({writtenQualifier(source.qualifier, source.field, inbound)})
-        + (source.pick == Source::Pick::MatchOrNone ? u", if any"_s : QString());
+    static const QStringList picks{{}, u"only of "_s, u"first of "_s, u"all of "_s};
+    const QString picked = picks.at(int(source.pick)) + field;
+    if (!source.where)
+        return picked;
+    return picked + u" where "_s
+        + selectionsLabel({writtenQualifier(*source.where, source.field, inbound)})
+        + (source.isMatchOptional ? u", if any"_s : QString());
 }
 
-// Returns whether a test of the Former meaning would give another result if it read all of its
-// field, and not only the first text.
-bool dependsOnFirstText(ConditionTest test, const QStringList &values)
+QString partOfConditionText(const Condition &condition, const Format &inbound, size_t ownParts)
 {
-    const bool comparesCodes = test <= ConditionTest::NoneOf && values != QStringList(QString());
-    return comparesCodes && std::ranges::any_of(values, [](const QString &value) {
-               return value.isEmpty() || value.contains(u'^') || value.contains(u'&');
-           });
+    return condition.isScript() ? sourceText(condition.subject, inbound)
+                                : conditionLabel(writtenCondition(condition, inbound, ownParts));
 }
 
 QString loopLines(const Loop &loop, const Table &table)
@@ -140,19 +134,11 @@ QString fieldText(const Path &path, const Format &format, FirstItem first, PathR
         else
             text += QChar(isJson ? u'.' : u'/') + part.name;
 
-        text += isJson ? indexText(part, FirstItem::Named, 0)
-                       : indexText(part, first, format.firstXmlIndex);
+        text += isJson ? indexText(part, FirstItem::Named, 0) : indexText(part, first, 1);
         if (part.index == PathPart::current && &part != &path.back())
             text.clear();
     }
     return text.isEmpty() || text == u"$" ? u"[0]"_s : text;
-}
-
-Table withFormerIndexes(Table table)
-{
-    table.rows.clear();
-    table.inbound.firstXmlIndex = table.outbound.firstXmlIndex = 0;
-    return table;
 }
 
 bool namesEverySegment(const Assignment &assignment)
@@ -201,27 +187,20 @@ QString testedFieldText(const Path &field, const Format &format)
 WrittenCondition writtenCondition(const Condition &condition, const Format &inbound,
                                   size_t ownParts)
 {
-    const bool readsFirst = condition.quantifier == Quantifier::First;
-    Path field = condition.subject.field;
+    const Path &field = condition.subject.field;
     bool hasSeveral = false;
     for (size_t at = field.size(); at-- > ownParts && field[at].index != PathPart::current;) {
-        if (inbound.kind != Format::Kind::Hl7 || field[at].index >= 0 || !mayRepeatInHl7(field[at]))
-            continue;
-        hasSeveral = true;
-        // An older loop reads the first text, unless it tests for an empty field.
-        if (readsFirst && condition.values != QStringList(QString()))
-            field[at].index = 0;
+        hasSeveral |= inbound.kind == Format::Kind::Hl7 && field[at].index < 0
+            && mayRepeatInHl7(field[at]);
     }
-    if ((readsFirst || condition.meaning == Meaning::Former)
-        && dependsOnFirstText(condition.test, condition.values))
-        field = firstTextOf(field, inbound.kind);
 
     WrittenCondition written{
         {field.empty() ? sourceText(condition.subject, inbound) : testedFieldText(field, inbound),
          condition.test}};
     WrittenComparison &comparison = written.comparison;
     comparison.setTexts(condition.values);
-    if (!readsFirst && (hasSeveral || condition.quantifier != comparison.usualQuantifier()))
+    comparison.letterCase = condition.letterCase;
+    if (hasSeveral || condition.quantifier != comparison.usualQuantifier())
         comparison.quantifier = condition.quantifier;
     for (const Qualifier &qualifier : condition.where)
         written.where.push_back(writtenQualifier(qualifier, condition.subject.field, inbound));
@@ -231,14 +210,9 @@ WrittenCondition writtenCondition(const Condition &condition, const Format &inbo
 WrittenComparison writtenQualifier(const Qualifier &qualifier, const Path &field,
                                    const Format &inbound)
 {
-    Path key = qualifierField(field, qualifier);
-    const bool isFormer = qualifier.meaning == Meaning::Former;
-    if (isFormer
-        && (qualifier.values.contains(QString())
-            || dependsOnFirstText(qualifier.test, qualifier.values)))
-        key = firstTextOf(key, inbound.kind);
-
-    WrittenComparison comparison{testedFieldText(key, inbound), qualifier.test};
+    WrittenComparison comparison{testedFieldText(qualifierField(field, qualifier), inbound),
+                                 qualifier.test};
+    comparison.letterCase = qualifier.letterCase;
     comparison.setTexts(qualifier.values);
     if (qualifier.quantifier != comparison.usualQuantifier())
         comparison.quantifier = qualifier.quantifier;
@@ -247,15 +221,14 @@ WrittenComparison writtenQualifier(const Qualifier &qualifier, const Path &field
 
 QString conditionText(const Condition &condition, const Table &table, size_t ownParts)
 {
-    const QString label = conditionLabel(writtenCondition(condition, table.inbound, ownParts));
-    const bool readsNullAsEmpty = condition.meaning == Meaning::Former
-        && table.inbound.kind == Format::Kind::Hl7
-        && table.targetFormat().kind != Format::Kind::Hl7;
-    const bool dependsOnNull = condition.values.contains(QString())
-        || condition.values.contains(u"\"\""_s);
-    return readsNullAsEmpty && dependsOnNull && !condition.subject.field.empty()
-        ? QString(label + u" (a null counts as empty)"_s)
-        : label;
+    QStringList labels{partOfConditionText(condition, table.inbound, ownParts)};
+    const Path &first = condition.subject.field;
+    for (const Condition &other : condition.also) {
+        const auto shared = size_t(std::ranges::mismatch(first, other.subject.field).in1
+                                   - first.begin());
+        labels << partOfConditionText(other, table.inbound, std::min(shared, ownParts));
+    }
+    return labels.join(u" and "_s);
 }
 
 QString conditionText(const Assignment &assignment, const Table &table)

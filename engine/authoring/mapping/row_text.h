@@ -20,9 +20,6 @@ enum class PathRoot { Omitted, Shown };
 QString fieldText(const Path &path, const Format &format, FirstItem first,
                   PathRoot root = PathRoot::Omitted);
 
-/// Returns the settings of `table`, without its rows, for texts as versions up to 1.3 wrote them.
-Table withFormerIndexes(Table table);
-
 /// Returns whether the text of the target begins with "every". Inside a loop, it does not.
 bool namesEverySegment(const Assignment &assignment);
 
@@ -37,8 +34,8 @@ QString sourceText(const Source &source, const Format &inbound, PathRoot root = 
 /// Returns the name of a field in a condition, which is also its name in a search.
 QString testedFieldText(const Path &field, const Format &format);
 
-/// Returns `condition` in the words of its label. One of the Former meaning names the part that it
-/// compares. The first `ownParts` of its field lead to one item.
+/// Returns `condition` in the words of its label. It leaves out Condition::also. The first
+/// `ownParts` of its field lead to one item.
 WrittenCondition writtenCondition(const Condition &condition, const Format &inbound,
                                   size_t ownParts = 0);
 /// Likewise, for what follows `where` in a source or a condition on `field`.

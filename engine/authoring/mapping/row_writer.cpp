@@ -3,15 +3,20 @@
 
 #include "engine/authoring/mapping/condition_code.h"
 #include "engine/authoring/mapping/conditions.h"
+#include "engine/authoring/mapping/date_formats.h"
 #include "engine/authoring/mapping/matched_items.h"
 #include "engine/authoring/mapping/own_segments.h"
 #include "engine/authoring/mapping/plain_steps.h"
+#include "engine/authoring/mapping/row_data.h"
 #include "engine/authoring/mapping/row_text.h"
 #include "engine/authoring/mapping/script_text.h"
 #include "engine/authoring/mapping/several_values.h"
+#include "engine/authoring/mapping/stored_data.h"
 #include "engine/base/literals.h"
 #include "engine/channel_xml/workspace_xml.h"
+#include "engine/model/config/script_elements.h"
 #include "engine/script/analysis/script_check.h"
+#include "engine/script/analysis/script_tokens.h"
 
 #include <QRegularExpression>
 #include <QSet>
@@ -39,16 +44,6 @@ const char removeEmptyValuesScript[] =
     }
     return Object.keys(value).length == 0;
 })(%1);)";
-
-const char removeEmptyValuesScriptOfVersion1[] =
-    R"(// FHIR allows no empty strings, arrays or objects. Keep this step last.
-%1 = JSON.parse(JSON.stringify(%1), function (key, value) {
-    if (Array.isArray(value))
-        value = value.filter(function (item) { return item !== undefined; });
-    var isEmpty = value === null || value === ''
-        || (typeof value == 'object' && Object.keys(value).length == 0);
-    return isEmpty ? undefined : value;
-});)";
 
 Error invalid(const QString &message)
 {
@@ -160,6 +155,35 @@ Result<QString> reference(const Path &path, PathUse use, Side side, const Scope 
     return u"%1, [%2]"_s.arg(start, keys.join(u", "_s));
 }
 
+// Stands for a line break in the user's JavaScript, which must not be indented.
+constexpr QChar ownLineBreak{0xfdef};
+
+// Returns the user's JavaScript as an operand, in parentheses.
+Result<QString> operandScript(const QString &text)
+{
+    const bool needsOwnLine = text.contains(u"//") || text.contains(u'\n');
+    const QString code = needsOwnLine ? QString(u'\n' + text + u'\n') : text;
+    const QByteArray source = text.toUtf8();
+    const ScriptTokens tokens(source);
+    bool returns = false;
+    for (size_t at = 1; at < tokens.size(); ++at)
+        returns |= tokens.is(at, "return") && !tokens.isMember(at);
+
+    // A function has no closing parenthesis that could pair with one in the text.
+    QString operand = u"(function () { %1 })()"_s.arg(code);
+    const auto problem = millrace::checkScript(u"var value = %1;"_s.arg(operand));
+    const QString expression = u"(%1)"_s.arg(code.endsWith(u';') ? code.chopped(1) : code);
+    const bool isExpression = !millrace::checkScript(
+        u"var value = %1, same = [%2];"_s.arg(expression, expression.mid(1).chopped(1)));
+    if (isExpression)
+        operand = expression;
+    else if (problem)
+        return invalid(u"the JavaScript has a syntax error: %1"_s.arg(problem->text));
+    else if (!returns)
+        return invalid(u"the JavaScript needs \"return\" before its result"_s);
+    return operand.replace(u'\n', ownLineBreak);
+}
+
 enum class Reading { FirstText, All };
 
 Result<QString> sourceScript(const Source &source, const Scope &scope, Reading reading)
@@ -168,10 +192,10 @@ Result<QString> sourceScript(const Source &source, const Scope &scope, Reading r
     case Source::Kind::Field: {
         ASSIGN_OR_RETURN(const QString field,
                          reference(source.field, PathUse::Field, Side::Source, scope));
-        const bool readsAll = reading == Reading::All && scope.style != Style::Version1;
-        return u"Mapping.inbound.%1(%2)"_s.arg(readsAll ? u"read"_s : u"get"_s, field);
+        const bool readsAll = reading == Reading::All;
+        return u"MappingTable.inbound.%1(%2)"_s.arg(readsAll ? u"read"_s : u"get"_s, field);
     }
-    case Source::Kind::Variable: return u"Mapping.text($(%1))"_s.arg(literal(source.text));
+    case Source::Kind::Variable: return u"MappingTable.text($(%1))"_s.arg(literal(source.text));
     case Source::Kind::Constant:
         if (!source.text.contains(componentMark))
             return literal(source.text);
@@ -191,49 +215,42 @@ Result<QString> sourceScript(const Source &source, const Scope &scope, Reading r
     case Source::Kind::Expression: break;
     }
 
-    RETURN_IF_ERROR(checkExpression(source.text));
-    return u"Mapping.text((%1))"_s.arg(source.text);
+    ASSIGN_OR_RETURN(const QString operand, operandScript(source.text));
+    return u"MappingTable.text(%1)"_s.arg(operand);
 }
 
-Result<void> checkQualifier(const Qualifier &qualifier, const Path &field, const Scope &scope)
+Result<TestCode> qualifierTest(const Qualifier &qualifier, const Path &field, const Scope &scope)
 {
     RETURN_IF_ERROR(
         checkPath(qualifierField(field, qualifier), PathUse::Field, scope.table.inbound));
     if (qualifier.up + boundLength(field) > field.size() || boundLength(qualifier.key) > 0)
         return invalid(u"the field after \"where\" must be in the same item as the source"_s);
-    return {};
+
+    TestCode test = constantTest(qualifier.quantifier, qualifier.test, qualifier.values,
+                                 qualifier.letterCase);
+    RETURN_IF_ERROR(checkTest(test));
+    test.up = qualifier.up;
+    test.key = qualifier.key;
+    return test;
 }
 
-Result<QString> qualifierScript(const Source &source, const Scope &scope)
-{
-    const Qualifier &qualifier = source.qualifier;
-    RETURN_IF_ERROR(checkQualifier(qualifier, source.field, scope));
-    const QString place = u"up: %1, key: [%2]"_s.arg(QString::number(qualifier.up),
-                                                     pathKeys(qualifier.key));
-    if (qualifier.meaning == Meaning::Former)
-        return u"%1, is: %2"_s.arg(place, literal(qualifier.values.value(0)));
-    return u"%1, test: %2"_s.arg(
-        place, testCode(constantTest(qualifier.quantifier, qualifier.test, qualifier.values)));
-}
-
-bool needsRule(const Source &source, const Assignment &assignment, const Scope &scope)
-{
-    return scope.style != Style::Version1 && source.pick != Source::Pick::Joined
-        && takesPick(source, assignment, scope.table);
-}
-
-// Returns the rule for Mapping.choose(). The user's choice comes first, for the reader.
+// Returns the rule for MappingTable.choose().
 Result<QString> pickRule(const Source &source, const Assignment &assignment, const Scope &scope)
 {
     static const QStringList types{u"text"_s, u"value"_s, u"OBX-2"_s, u"unknown"_s};
+    static const QStringList picks{u"usual"_s, u"only"_s, u"first"_s, u"all"_s};
     QStringList members;
-    for (const auto &[pick, word] : pickWords) {
-        if (pick == source.pick)
-            members << u"take: '%1'"_s.arg(QLatin1String(word));
+    if (source.pick != Source::Pick::Usual) {
+        members << u"take: '%1'"_s.arg(picks.at(int(source.pick)));
+    } else if (usualPickOf(source, assignment, scope.table) == UsualPick::FirstRepetition) {
+        members << u"lead: %1"_s.arg(literal(leadingComponentOf(source.field)));
     }
-    if (isQualified(source)) {
-        ASSIGN_OR_RETURN(const QString qualifier, qualifierScript(source, scope));
-        members << qualifier;
+    if (source.where) {
+        ASSIGN_OR_RETURN(const TestCode test, qualifierTest(*source.where, source.field, scope));
+        members << u"up: %1, key: [%2], test: %3"_s.arg(QString::number(test.up),
+                                                        pathKeys(test.key), testCode(test));
+        if (source.isMatchOptional)
+            members << u"ifAny: true"_s;
     }
 
     Path target = assignment.target;
@@ -254,23 +271,36 @@ Result<QString> pickRule(const Source &source, const Assignment &assignment, con
     return u"{%1}"_s.arg(members.join(u", "_s));
 }
 
+bool hasOwnChoice(const Source &source)
+{
+    return source.pick != Source::Pick::Usual || source.where;
+}
+
 Result<QString> valueScript(const Source &source, const Assignment &assignment, const Scope &scope)
 {
-    if (!needsRule(source, assignment, scope))
+    if (!takesPick(source, assignment, scope.table))
         return sourceScript(source, scope, Reading::All);
 
     // A source with a choice of its own still chooses among all items.
     Scope reading = scope;
     if (const auto matched = matchedItems(assignment, scope.table)) {
         const bool sharesCondition = matched->hasConditionOf(source)
-            && matched->list.size() + source.qualifier.up <= source.field.size();
-        if (source.pick != Source::Pick::Unchosen && !sharesCondition)
+            && matched->list.size() + source.where->up <= source.field.size();
+        if (hasOwnChoice(source) && !sharesCondition)
             reading.matchedList.clear();
     }
     ASSIGN_OR_RETURN(const QString field,
                      reference(source.field, PathUse::Field, Side::Source, reading));
     ASSIGN_OR_RETURN(const QString rule, pickRule(source, assignment, scope));
-    return u"Mapping.pick(%1, %2)"_s.arg(field, rule);
+    return u"MappingTable.pick(%1, %2)"_s.arg(field, rule);
+}
+
+// Returns the last argument of a function that may be unable to convert a value.
+QString otherwiseScript(const Conversion &conversion)
+{
+    if (conversion.fallback)
+        return u", "_s + literal(*conversion.fallback);
+    return conversion.keepsOthers ? u", MappingTable.keep"_s : QString();
 }
 
 Result<QString> codesScript(const Conversion &conversion)
@@ -283,43 +313,50 @@ Result<QString> codesScript(const Conversion &conversion)
         known << from;
         rows << u"\n    [%1, %2]"_s.arg(literal(from), literal(to));
     }
-    if (conversion.keepsOtherCodes)
-        return u"Mapping.codeIfListed(mappedValue, [%1\n])"_s.arg(rows.join(u','));
-    return u"Mapping.code(mappedValue, [%1\n]%2)"_s.arg(
-        rows.join(u','), conversion.fallback ? u", "_s + literal(*conversion.fallback) : QString());
+    return u"MappingTable.code(mappedValue, [%1\n]%2)"_s.arg(rows.join(u','),
+                                                             otherwiseScript(conversion));
 }
 
-Result<QString> conversionScript(const Conversion &conversion, Style style)
+// A year of two digits is never in the future for a date of birth.
+bool isAboutBirth(const Assignment &assignment)
 {
-    static const QRegularExpression dateFormat(
-        uR"(\A(HL7|ISO|ISO date|((yyyy|MM?+|dd?+|HH?+|mm|ss)(?!(?<=y)y|(?<=M)M|(?<=d)d|(?<=H)H)|T|[^A-Za-z'])+)\z)"_s);
+    static const QRegularExpression birth(
+        uR"(birth|\bdob\b|\b(PID\.7|NK1\.16|GT1\.8|IN1\.18|DMG\.02)\b)"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    const QString names = u"%1 %2 %3"_s.arg(pathText(assignment.target), assignment.variable,
+                                            pathText(assignment.sources.front().field));
+    return names.contains(birth);
+}
+
+Result<QString> dateScript(const Conversion &conversion, const Assignment &assignment)
+{
+    static const QRegularExpression shortYear(uR"((?<!y)yy(?!y))"_s);
+    RETURN_IF_ERROR(checkDateFormat(conversion.from));
+    RETURN_IF_ERROR(checkDateFormat(conversion.to));
+    const bool isPast = conversion.from.contains(shortYear) && isAboutBirth(assignment);
+    return u"MappingTable.%1(mappedValue, %2, %3%4)"_s.arg(
+        isPast ? u"pastDate"_s : u"date"_s, literal(conversion.from), literal(conversion.to),
+        otherwiseScript(conversion));
+}
+
+Result<QString> conversionScript(const Conversion &conversion, const Assignment &assignment)
+{
+    const QString otherwise = otherwiseScript(conversion);
     switch (conversion.kind) {
-    case Conversion::Kind::Date:
-        for (const QString &format : {conversion.from, conversion.to}) {
-            if (!format.contains(dateFormat)) {
-                return invalid(u"the date format %1 is not HL7, ISO or a pattern of yyyy, MM, dd, "
-                               "HH, mm and ss"_s.arg(literal(format)));
-            }
-        }
-        return u"Mapping.date(mappedValue, %1, %2)"_s.arg(literal(conversion.from),
-                                                          literal(conversion.to));
+    case Conversion::Kind::Date: return dateScript(conversion, assignment);
     case Conversion::Kind::UpperCase: return u"mappedValue.toUpperCase()"_s;
     case Conversion::Kind::LowerCase: return u"mappedValue.toLowerCase()"_s;
-    case Conversion::Kind::Trim:
-        return style == Style::Version1 ? u"mappedValue.trim()"_s : u"Mapping.trim(mappedValue)"_s;
+    case Conversion::Kind::Trim: return u"MappingTable.trim(mappedValue)"_s;
     case Conversion::Kind::Default:
         return u"mappedValue || %1"_s.arg(literal(conversion.fallback.value_or(QString())));
     case Conversion::Kind::Codes: return codesScript(conversion);
-    case Conversion::Kind::Number:
-        return u"Mapping.%1(mappedValue)"_s.arg(style == Style::Version1 ? u"number"_s
-                                                                         : u"decimal"_s);
-    case Conversion::Kind::Expression:
-        RETURN_IF_ERROR(checkExpression(conversion.expression));
-        return u"Mapping.compute(mappedValue, function (value) { return (%1); })"_s.arg(
-            conversion.expression);
-    case Conversion::Kind::Boolean: break;
+    case Conversion::Kind::Number: return u"MappingTable.decimal(mappedValue%1)"_s.arg(otherwise);
+    case Conversion::Kind::Boolean: return u"MappingTable.flag(mappedValue%1)"_s.arg(otherwise);
+    case Conversion::Kind::Expression: break;
     }
-    return u"Mapping.flag(mappedValue)"_s;
+    ASSIGN_OR_RETURN(const QString operand, operandScript(conversion.expression));
+    return u"MappingTable.compute(mappedValue, function (value) { return %1; }%2)"_s.arg(operand,
+                                                                                         otherwise);
 }
 
 Result<QString> targetReference(const Path &target, PathUse use, const Scope &scope)
@@ -354,23 +391,22 @@ Result<QString> wholeCopyScript(const Assignment &assignment, const Scope &scope
         && written.index != PathPart::single)
         return invalid(
             u"one repetition cannot take all of %1"_s.arg(scope.text(source.field, Side::Source)));
-    if (needsRule(source, assignment, scope)) {
+    if (takesPick(source, assignment, scope.table)) {
         ASSIGN_OR_RETURN(const QString rule, pickRule(source, assignment, scope));
-        return u"Mapping.outbound.paste(%1, Mapping.inbound.copy(%2, %3));"_s.arg(to, from, rule);
+        return u"MappingTable.outbound.paste(%1, MappingTable.inbound.copy(%2, %3));"_s.arg(
+            to, from, rule);
     }
-    return u"Mapping.outbound.paste(%1, Mapping.inbound.copy(%2));"_s.arg(to, from);
+    return u"MappingTable.outbound.paste(%1, MappingTable.inbound.copy(%2));"_s.arg(to, from);
 }
 
 Result<QString> storeScript(const Assignment &assignment, const Scope &scope)
 {
-    const bool isVersion1 = scope.style == Style::Version1;
     if (assignment.variable.isEmpty()) {
         ASSIGN_OR_RETURN(const QString field,
                          targetReference(assignment.target, PathUse::Field, scope));
         if (!scope.matchedList.empty())
-            return u"Mapping.writeLater(%1, mappedValue);"_s.arg(field);
-        return u"Mapping.outbound.%1(%2, mappedValue);"_s.arg(isVersion1 ? u"set"_s : u"write"_s,
-                                                              field);
+            return u"MappingTable.writeLater(%1, mappedValue);"_s.arg(field);
+        return u"MappingTable.outbound.write(%1, mappedValue);"_s.arg(field);
     }
     // A Mapper in an Iterator collects a list, which an edit must not turn into the last value.
     if (!scope.levels.empty())
@@ -379,9 +415,8 @@ Result<QString> storeScript(const Assignment &assignment, const Scope &scope)
             return assignment.map == QLatin1String(map.second);
         }))
         return invalid(u"there is no map %1"_s.arg(literal(assignment.map)));
-    return u"%1.put(%2, %3);"_s.arg(assignment.map, literal(assignment.variable),
-                                    isVersion1 ? u"mappedValue"_s
-                                               : u"Mapping.result(mappedValue)"_s);
+    return u"%1.put(%2, MappingTable.result(mappedValue));"_s.arg(assignment.map,
+                                                                  literal(assignment.variable));
 }
 
 struct ConditionScript
@@ -399,55 +434,54 @@ struct ConditionScript
 Result<QString> testedFieldScript(const Condition &condition, const Scope &scope)
 {
     const Path &path = condition.subject.field;
-    const bool isFormer = condition.meaning == Meaning::Former;
-    const bool takesSegment = !isFormer && scope.table.inbound.kind == Format::Kind::Hl7;
+    const bool takesSegment = scope.table.inbound.kind == Format::Kind::Hl7;
     ASSIGN_OR_RETURN(
         const QString field,
         reference(path, takesSegment ? PathUse::Whole : PathUse::Field, Side::Source, scope));
-    if (isFormer) {
-        const bool comparesCodes = condition.test <= Condition::Test::NoneOf
-            && condition.values != QStringList(QString());
-        return u"Mapping.%1(%2)"_s.arg(comparesCodes ? u"codesOf"_s : u"textsOf"_s, field);
-    }
 
     std::vector<TestCode> selections;
     for (const Qualifier &qualifier : condition.where) {
-        RETURN_IF_ERROR(checkQualifier(qualifier, path, scope));
+        ASSIGN_OR_RETURN(const TestCode test, qualifierTest(qualifier, path, scope));
         if (field.startsWith(u"matchedItem")
             && qualifier.up + scope.matchedList.size() > path.size())
             return invalid(u"the field after \"where\" must be in the item that is tested"_s);
-        TestCode &test = selections.emplace_back(
-            constantTest(qualifier.quantifier, qualifier.test, qualifier.values));
-        test.up = qualifier.up;
-        test.key = qualifier.key;
+        selections.push_back(test);
     }
-    return u"Mapping.conditions.valuesOf(%1%2)"_s.arg(field, selectionsCode(path, selections));
+    return u"MappingTable.conditions.valuesOf(%1%2)"_s.arg(field, selectionsCode(path, selections));
+}
+
+// Returns the expression for the texts that one part of a condition tests.
+Result<QString> testedValuesScript(const Condition &part, const Scope &scope)
+{
+    if (part.subject.kind == Source::Kind::Field)
+        return testedFieldScript(part, scope);
+    if (part.isScript()) {
+        ASSIGN_OR_RETURN(const QString operand, operandScript(part.subject.text));
+        return u"[MappingTable.verdict(%1)]"_s.arg(operand);
+    }
+    ASSIGN_OR_RETURN(const QString value, sourceScript(part.subject, scope, Reading::All));
+    return u"[%1]"_s.arg(value);
+}
+
+Result<QString> verdictScript(const Condition &part, const QString &values)
+{
+    if (part.isScript())
+        return u"%1[0] === 'true'"_s.arg(values);
+    const TestCode test = constantTest(part.quantifier, part.test, part.values, part.letterCase);
+    RETURN_IF_ERROR(checkTest(test));
+    return u"MappingTable.conditions.holds(%1, %2)"_s.arg(values, testCode(test));
 }
 
 Result<ConditionScript> conditionScript(const Condition &condition, const Scope &scope)
 {
-    QString values;
-    if (condition.subject.kind == Source::Kind::Field) {
-        ASSIGN_OR_RETURN(values, testedFieldScript(condition, scope));
-    } else {
-        ASSIGN_OR_RETURN(const QString value, sourceScript(condition.subject, scope, Reading::All));
-        values = u"[%1]"_s.arg(value);
+    ASSIGN_OR_RETURN(const QString values, testedValuesScript(condition, scope));
+    ASSIGN_OR_RETURN(QString test, verdictScript(condition, u"testedValues"_s));
+    for (const Condition &other : condition.also) {
+        ASSIGN_OR_RETURN(const QString otherValues, testedValuesScript(other, scope));
+        ASSIGN_OR_RETURN(const QString verdict, verdictScript(other, otherValues));
+        test += u" && "_s + verdict;
     }
-    if (condition.quantifier == Quantifier::First)
-        return invalid(u"the condition must test any or every value"_s);
-
-    const QString reading = u"var testedValues = %1;"_s.arg(values);
-    if (condition.meaning == Meaning::Former) {
-        return ConditionScript{reading,
-                               u"Mapping.holds(testedValues, '%1', '%2', [%3])"_s.arg(
-                                   condition.quantifier == Quantifier::Any ? u"any"_s : u"every"_s,
-                                   QLatin1String(formerTestNames[int(condition.test)]),
-                                   literals(condition.values))};
-    }
-    return ConditionScript{
-        reading,
-        u"Mapping.conditions.holds(testedValues, %1)"_s.arg(
-            testCode(constantTest(condition.quantifier, condition.test, condition.values)))};
+    return ConditionScript{u"var testedValues = %1;"_s.arg(values), test};
 }
 
 // The later rows of a loop must still have their items.
@@ -500,7 +534,7 @@ Result<QString> removalScript(const Assignment &removal, const Scope &scope)
         arguments += u", function (matchedItem) {\n    %1\n}"_s.arg(
             condition.functionBody(u"\n    "_s));
     }
-    return u"var removedCount = Mapping.remove(%1);"_s.arg(arguments);
+    return u"var removedCount = MappingTable.remove(%1);"_s.arg(arguments);
 }
 
 // Returns the statements that put the sources into mappedValue.
@@ -513,18 +547,19 @@ Result<QString> sourcesScript(const Assignment &assignment, const Scope &scope)
     }
 
     const QString separator = literal(assignment.separator);
-    if (assignment.isJoinOfFields() && !assignment.joinsEmptyFields) {
+    if (assignment.isJoinOfFields()) {
         for (size_t at = 0; at < assignment.sources.size(); ++at) {
             if (assignment.sources[at].kind == Source::Kind::Field)
                 values[qsizetype(at)] = u"{field: %1}"_s.arg(values[qsizetype(at)]);
         }
-        return u"var mappedValue = Mapping.joinFields(%1, [\n    %2\n]);\n"_s.arg(
+        return u"var mappedValue = MappingTable.joinFields(%1, [\n    %2\n]);\n"_s.arg(
             separator, values.join(u",\n    "_s));
     }
 
     QString script = u"var mappedValue = %1;\n"_s.arg(values.takeFirst());
     for (const QString &value : std::as_const(values))
-        script += u"mappedValue = Mapping.join(mappedValue, %1, %2);\n"_s.arg(separator, value);
+        script += u"mappedValue = MappingTable.join(mappedValue, %1, %2);\n"_s.arg(separator,
+                                                                                   value);
     return script;
 }
 
@@ -534,9 +569,7 @@ Result<QString> unconditionalScript(const Assignment &assignment, const Scope &s
         return invalid(u"there is no source"_s);
 
     for (const Source &source : assignment.sources) {
-        const bool isChosen = source.pick != Source::Pick::Unchosen
-            && source.pick != Source::Pick::Joined;
-        if (isChosen && !takesPick(source, assignment, scope.table))
+        if (hasOwnChoice(source) && !takesPick(source, assignment, scope.table))
             return invalid(u"only an index or a loop can choose among the values of this source"_s);
     }
 
@@ -551,8 +584,10 @@ Result<QString> unconditionalScript(const Assignment &assignment, const Scope &s
             && (&conversion != &assignment.conversions.back()
                 || scope.format(Side::Target).kind != Format::Kind::Json))
             return invalid(u"a number or Boolean must be the last conversion for JSON"_s);
-        ASSIGN_OR_RETURN(const QString value, conversionScript(conversion, scope.style));
+        ASSIGN_OR_RETURN(const QString value, conversionScript(conversion, assignment));
         script += u"mappedValue = %1;\n"_s.arg(value);
+        if (needsOffset(conversion))
+            script += u"var usedZone = MappingTable.takeUsedZone();\n"_s;
     }
 
     ASSIGN_OR_RETURN(const QString store, storeScript(assignment, scope));
@@ -573,7 +608,7 @@ Result<QString> assignmentScript(const Assignment &assignment, const Scope &scop
                                                                        : PathUse::Field;
         ASSIGN_OR_RETURN(target, reference(assignment.target, use, Side::Target, scope));
     }
-    return u"%1\nif (%2) {\n    %3\n} else {\n    var keptValue = Mapping.skip(%4);\n}"_s.arg(
+    return u"%1\nif (%2) {\n    %3\n} else {\n    var keptValue = MappingTable.skip(%4);\n}"_s.arg(
         condition.reading, condition.test, script.replace(u'\n', u"\n    "_s), target);
 }
 
@@ -588,7 +623,7 @@ bool staysInOnePatient(const Assignment &assignment)
     };
     return (segment.name == u"PID" || segment.name == u"PV1")
         && std::ranges::all_of(assignment.sources, isOwn)
-        && (!assignment.condition || isOwn(assignment.condition->subject));
+        && std::ranges::all_of(partsOf(assignment.condition), isOwn, &Condition::subject);
 }
 
 Result<QString> eachMatchScript(const Assignment &assignment, const MatchedItems &matched,
@@ -600,11 +635,11 @@ Result<QString> eachMatchScript(const Assignment &assignment, const MatchedItems
     ASSIGN_OR_RETURN(const QString list,
                      reference(matched.list, PathUse::Whole, Side::Source, scope));
     ASSIGN_OR_RETURN(QString rule, pickRule(matched.source, assignment, inner));
-    if (matched.source.qualifier.meaning == Meaning::Current && staysInOnePatient(assignment))
+    if (staysInOnePatient(assignment))
         rule.insert(rule.size() - 1, u", eachPatient: true"_s);
 
     const Path &field = matched.source.field;
-    return u"Mapping.eachMatch(%1, [%2], %3, function (matchedItem) {\n    %4\n});"_s.arg(
+    return u"MappingTable.eachMatch(%1, [%2], %3, function (matchedItem) {\n    %4\n});"_s.arg(
         list, pathKeys({field.begin() + std::ssize(matched.list), field.end()}), rule,
         body.replace(u'\n', u"\n    "_s));
 }
@@ -622,7 +657,7 @@ Result<QString> eachSegmentScript(const Assignment &assignment, const Scope &sco
     ASSIGN_OR_RETURN(QString body, assignmentScript(assignment, inner));
     ASSIGN_OR_RETURN(const QString list,
                      reference(inner.matchedList, PathUse::Whole, Side::Source, scope));
-    return u"var segmentCount = Mapping.eachSegment(%1, function (matchedItem, itemNumber) {\n"
+    return u"var segmentCount = MappingTable.eachSegment(%1, function (matchedItem, itemNumber) {\n"
            "    %2\n});"_s.arg(list, body.replace(u'\n', u"\n    "_s));
 }
 
@@ -634,12 +669,7 @@ Result<QString> scriptForItems(const Assignment &assignment, const Scope &scope)
         return removalScript(assignment, scope);
     if (const std::optional<MatchedItems> matched = matchedItems(assignment, scope.table))
         return eachMatchScript(assignment, *matched, scope);
-
-    // The comment tells this row from one to which version 1.3 added the index without asking.
-    ASSIGN_OR_RETURN(QString script, assignmentScript(assignment, scope));
-    if (mayMeanMatchedItem(assignment, scope.table) && !assignment.hasUnconfirmedTarget)
-        script += u"\n// The target is in the first item, whichever item matches."_s;
-    return script;
+    return assignmentScript(assignment, scope);
 }
 
 Result<PropertyTree> assignmentStep(const Assignment &assignment, const Scope &scope)
@@ -649,45 +679,29 @@ Result<PropertyTree> assignmentStep(const Assignment &assignment, const Scope &s
     const QString verb = assignment.isRemoval() ? u"Remove"_s : u"Set"_s;
     if (!script)
         return invalid(u"Cannot %1 %2: %3"_s.arg(verb.toLower(), target, script.error().message));
-    switch (scope.style) {
-    case Style::Version1:
-        return javaScriptStep(u"Set %1"_s.arg(assignment.variable.isEmpty()
-                                                  ? pathText(assignment.target)
-                                                  : assignment.variable),
-                              *script);
-    case Style::Plain:
-        if (const std::optional<QString> plain = plainScript(assignment, scope))
-            return javaScriptStep(u"Set %1"_s.arg(target), *plain);
-        break;
-    case Style::Functions: break;
-    }
+    if (const auto plain = scope.style == Style::Plain ? plainScript(assignment, scope)
+                                                       : std::nullopt)
+        return javaScriptStep(u"Set %1"_s.arg(target), *plain);
     return javaScriptStep(verb + u' ' + target,
-                          u"Mapping.row = %1;\n%2"_s.arg(literal(target), *script));
+                          u"MappingTable.row = %1;\n%2"_s.arg(literal(target), *script));
 }
 
 Result<QString> itemsScript(const Loop &loop, const Scope &scope)
 {
     ASSIGN_OR_RETURN(const QString list,
                      reference(loop.source, PathUse::List, Side::Source, scope));
-    const QString all = u"Mapping.inbound.all(%1)"_s.arg(list);
+    const QString all = u"MappingTable.inbound.all(%1)"_s.arg(list);
     if (!loop.condition)
         return all;
-    if (loop.condition->subject.kind == Source::Kind::Counter)
+    const auto usesCounter = [](const Condition *part) {
+        return part->subject.kind == Source::Kind::Counter;
+    };
+    if (std::ranges::any_of(partsOf(loop.condition), usesCounter))
         return invalid(u"a condition cannot use the counter"_s);
-    if (loop.condition->quantifier != Quantifier::First) {
-        ASSIGN_OR_RETURN(const ConditionScript condition,
-                         conditionScript(*loop.condition, scope.inside({loop.source})));
-        return u"%1.filter(function (%2) { %3 })"_s.arg(
-            all, numbered("inItem", scope.levels.size()), condition.functionBody(u" "_s));
-    }
-
-    const bool testsEmptiness = loop.condition->values == QStringList(QString());
-    ASSIGN_OR_RETURN(const QString subject,
-                     sourceScript(loop.condition->subject, scope.inside({loop.source}),
-                                  testsEmptiness ? Reading::All : Reading::FirstText));
-    return u"%1.filter(function (%2) { return [%3].indexOf(%4) %5 0; })"_s.arg(
-        all, numbered("inItem", scope.levels.size()), literals(loop.condition->values), subject,
-        loop.condition->test == Condition::Test::OneOf ? u">="_s : u"<"_s);
+    ASSIGN_OR_RETURN(const ConditionScript condition,
+                     conditionScript(*loop.condition, scope.inside({loop.source})));
+    return u"%1.filter(function (%2) { %3 })"_s.arg(all, numbered("inItem", scope.levels.size()),
+                                                    condition.functionBody(u" "_s));
 }
 
 Result<QString> newItemScript(const Loop &loop, const Scope &scope)
@@ -695,7 +709,7 @@ Result<QString> newItemScript(const Loop &loop, const Scope &scope)
     ASSIGN_OR_RETURN(const QString list,
                      reference(loop.target, PathUse::List, Side::Target, scope));
     if (!loop.templateItem)
-        return u"Mapping.outbound.add(%1)"_s.arg(list);
+        return u"MappingTable.outbound.add(%1)"_s.arg(list);
     if (scope.table.isInPlace)
         return invalid(u"there is no template to take an item from"_s);
     // The item is inside those that the enclosing loops take from the template.
@@ -708,7 +722,7 @@ Result<QString> newItemScript(const Loop &loop, const Scope &scope)
         }
     }
     ASSIGN_OR_RETURN(const QString pattern, reference(item, PathUse::List, Side::Target, scope));
-    return u"Mapping.outbound.add(%1, Mapping.templateItem(%2))"_s.arg(
+    return u"MappingTable.outbound.add(%1, MappingTable.templateItem(%2))"_s.arg(
         list, pattern.mid(pattern.indexOf(u'[')));
 }
 
@@ -725,24 +739,43 @@ Result<PropertyTree> loopStep(const Loop &loop, const Scope &scope)
     const QString index = numbered("itemIndex", level);
     ASSIGN_OR_RETURN(const QString all, itemsScript(loop, scope));
     QString fetch = u"var %1, %2 = %1[%3];"_s.arg(items, numbered("inItem", level), index);
-    QString name = u"For each %1"_s.arg(pathText(loop.source));
     if (!loop.target.empty()) {
         ASSIGN_OR_RETURN(const QString added, newItemScript(loop, scope));
         fetch += u"\nvar %1 = %2;"_s.arg(numbered("outItem", level), added);
-        name = u"One %1 for each %2"_s.arg(pathText(loop.target), pathText(loop.source));
     }
 
-    if (scope.style != Style::Version1)
-        name = rowText(loop, scope.table).section(u'\n', 0, 0);
-    PropertyTree step = newStep(iteratorStepClass, name);
+    PropertyTree step = newStep(iteratorStepClass, rowText(loop, scope.table).section(u'\n', 0, 0));
 
     // An Iterator evaluates its target before every pass, but the items are collected only once.
-    step.set("properties/target", u"%1 = %2 > 0 ? %1 : %3"_s.arg(items, index, all).toUtf8());
+    step.set(
+        "properties/target",
+        u"%1 = %2 > 0 ? %1 : %3"_s.arg(items, index, all).replace(ownLineBreak, u'\n').toUtf8());
     step.set("properties/indexVariable", index.toUtf8());
     step.set("properties/prefixSubstitutions", {});
     step.set("properties/children", {});
     step.find("properties/children")->children = {javaScriptStep(u"Next item"_s, fetch)};
     return step;
+}
+
+Result<PropertyTree> stepWithoutData(const Row::Content &content, const Scope &scope)
+{
+    if (const auto *assignment = std::get_if<Assignment>(&content))
+        return assignmentStep(*assignment, scope);
+    if (const auto *loop = std::get_if<Loop>(&content)) {
+        Result<PropertyTree> step = loopStep(*loop, scope);
+        if (!step) {
+            return invalid(u"Cannot loop over %1: %2"_s.arg(scope.text(loop->source, Side::Source),
+                                                            step.error().message));
+        }
+        return step;
+    }
+    if (std::holds_alternative<Script>(content))
+        return invalid(u"A script row has no step"_s);
+    if (scope.format(Side::Target).kind != Format::Kind::Json || !scope.levels.empty())
+        return invalid(u"Empty values can be removed only from JSON, and outside loops"_s);
+    return javaScriptStep(
+        u"Remove empty values"_s,
+        QString::fromLatin1(removeEmptyValuesScript).arg(scope.root(Side::Target)));
 }
 
 } // namespace
@@ -768,25 +801,25 @@ PropertyTree javaScriptStep(const QString &name, const QString &script)
 
 Result<PropertyTree> generateStep(const Row::Content &content, const Scope &scope)
 {
-    if (const auto *assignment = std::get_if<Assignment>(&content))
-        return assignmentStep(*assignment, scope);
-    if (const auto *loop = std::get_if<Loop>(&content)) {
-        Result<PropertyTree> step = loopStep(*loop, scope);
-        if (!step) {
-            return invalid(u"Cannot loop over %1: %2"_s.arg(scope.text(loop->source, Side::Source),
-                                                            step.error().message));
-        }
-        return step;
-    }
-    if (std::holds_alternative<Script>(content))
-        return invalid(u"A script row has no step"_s);
-    if (scope.format(Side::Target).kind != Format::Kind::Json || !scope.levels.empty())
-        return invalid(u"Empty values can be removed only from JSON, and outside loops"_s);
-    return javaScriptStep(u"Remove empty values"_s,
-                          QString::fromLatin1(scope.style == Style::Version1
-                                                  ? removeEmptyValuesScriptOfVersion1
-                                                  : removeEmptyValuesScript)
-                              .arg(scope.root(Side::Target)));
+    ASSIGN_OR_RETURN(PropertyTree step, stepWithoutData(content, scope));
+    PropertyTree *children = step.find("properties/children");
+    PropertyTree &holder = children ? children->children.front() : step;
+    holder.set("script", holder.string("script").replace(ownLineBreak, u'\n').toUtf8());
+
+    const QString data = dataComment(rowData(content), generatedCodeOf(step));
+    holder.set("script", QByteArray(holder.value("script") + '\n' + data.toUtf8()));
+    return step;
+}
+
+QString generatedCodeOf(const PropertyTree &step)
+{
+    const PropertyTree *children = step.find("properties/children");
+    if (!children || children->children.empty())
+        return step.string("script");
+    const PropertyTree &first = children->children[scriptElementOrder(*children).front()];
+    return u"%1;\n%2;\n%3"_s.arg(step.string("properties/target"),
+                                 step.trimmed("properties/indexVariable"),
+                                 first.flag("enabled", true) ? first.string("script") : QString());
 }
 
 Result<QString> fieldScript(const Path &field, const Scope &scope)
@@ -811,8 +844,8 @@ Result<QString> elementScript(const Path &path, Side side, const Scope &scope)
     if (kind == Format::Kind::Json) {
         script = u"%1.owner[%1.key]"_s.arg(script);
     } else if (use != PathUse::List && !item.endsWith(u"[]")) {
-        script = side == Side::Source ? u"Mapping.inbound.find(%1)"_s.arg(item)
-                                      : u"Mapping.outbound.find(%1, true)"_s.arg(item);
+        script = side == Side::Source ? u"MappingTable.inbound.find(%1)"_s.arg(item)
+                                      : u"MappingTable.outbound.find(%1, true)"_s.arg(item);
         script += kind == Format::Kind::Csv ? u".*"_s : QString();
     }
 
@@ -852,10 +885,7 @@ Result<void> checkPath(const Path &path, PathUse use, const Format &format)
 
 Result<void> checkExpression(const QString &text)
 {
-    if (text.contains(u'\n') || text.contains(u'\r'))
-        return invalid(u"an expression must be on one line"_s);
-    if (const auto problem = millrace::checkScript(u"var value = (%1);"_s.arg(text)))
-        return invalid(u"the expression has a syntax error: %1"_s.arg(problem->text));
+    RETURN_IF_ERROR(operandScript(text));
     return {};
 }
 

@@ -21,26 +21,20 @@ inline constexpr std::pair<const char *, const char *> variableMaps[] = {
     {"GLOBAL", "globalMap"},
     {"RESPONSE", "responseMap"}};
 
-/// The user's choices among several values, each with its name in scripts.
-inline constexpr std::pair<Source::Pick, const char *> pickWords[] = {
-    {Source::Pick::First, "first"},
-    {Source::Pick::All, "all"},
-    {Source::Pick::Match, "match"},
-    {Source::Pick::MatchOrNone, "match or none"}};
-
-/// The name of each ConditionTest in the script of a condition of the Former meaning.
-inline constexpr const char *formerTestNames[] = {"=", "!=", "contains", "does not contain"};
-
 /// Returns a text such as `'OBX', 0, 'OBX.5'`. Current items have no index in it.
 QString pathKeys(const Path &path);
 
 /// Returns an enabled JavaScript step.
 PropertyTree javaScriptStep(const QString &name, const QString &script);
 
-/// Returns the step for `content`, with a name that describes it. For a Loop, that is an Iterator
-/// whose only child fetches the current items. Fails with Invalid, naming the field, if `content`
-/// cannot run in `scope`.
+/// Returns the step for `content`, with its data and a name that describes it. For a Loop, that is
+/// an Iterator whose only child fetches the current items. Fails with Invalid, naming the field, if
+/// `content` cannot run in `scope`.
 Result<PropertyTree> generateStep(const Row::Content &content, const Scope &scope);
+
+/// Returns all the JavaScript that generateStep() would have put into `step`, which for an Iterator
+/// is in several settings.
+QString generatedCodeOf(const PropertyTree &step);
 
 /// Returns the expression that reads the first text of an inbound field. Fails like generateStep().
 Result<QString> fieldScript(const Path &field, const Scope &scope);
@@ -57,7 +51,7 @@ enum class PathUse {
 /// Fails with Invalid unless `path` can lead to a field or a list in a message of `format`.
 Result<void> checkPath(const Path &path, PathUse use, const Format &format);
 
-/// Fails with Invalid unless `text` is a JavaScript expression on one line.
+/// Fails with Invalid unless `text` is a JavaScript expression, or statements with `return`.
 Result<void> checkExpression(const QString &text);
 
 } // namespace millrace::authoring::mapping

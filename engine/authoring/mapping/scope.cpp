@@ -118,13 +118,13 @@ struct Binder
             const Side side = assignment->isForEverySegment ? Side::Target : Side::Source;
             for (Source &source : assignment->sources)
                 bindSegments(source.field, side, scope);
-            if (assignment->condition)
-                bindSegments(assignment->condition->subject.field, side, scope);
+            for (auto *condition : partsOf(assignment->condition))
+                bindSegments(condition->subject.field, side, scope);
         } else if (auto *loop = std::get_if<Loop>(&row.content);
                    loop && isX12(scope.table.inbound)) {
             bindSegments(loop->source, Side::Source, scope);
-            if (loop->condition)
-                bindSegments(loop->condition->subject.field, Side::Source, scope.inside(*loop));
+            for (auto *condition : partsOf(loop->condition))
+                bindSegments(condition->subject.field, Side::Source, scope.inside(*loop));
         }
     }
 
@@ -160,20 +160,22 @@ struct Binder
             }
             if (changesMatches)
                 *assignment = withMatchedTarget(*assignment, scope.table);
-            if (assignment->condition) {
-                Path &field = assignment->condition->subject.field;
+            bool hasLeftLoop = false;
+            for (Condition *condition : partsOf(assignment->condition)) {
+                Path &field = condition->subject.field;
                 const size_t before = boundLength(field);
                 bind(field, field.size(), Side::Source, scope);
-                if (boundLength(field) < before)
-                    *assignment = withOwnItemTested(*assignment, scope.table);
+                hasLeftLoop |= boundLength(field) < before;
             }
+            if (hasLeftLoop)
+                *assignment = withOwnItemTested(*assignment, scope.table);
             if (assignment->isForEverySegment)
                 *assignment = withOwnSegments(*assignment, scope.table);
         } else if (auto *loop = std::get_if<Loop>(&row.content)) {
             bind(loop->source, std::max<size_t>(loop->source.size(), 1) - 1, Side::Source, scope);
             bind(loop->target, std::max<size_t>(loop->target.size(), 1) - 1, Side::Target, scope);
-            if (loop->condition) {
-                Path &field = loop->condition->subject.field;
+            for (Condition *condition : partsOf(loop->condition)) {
+                Path &field = condition->subject.field;
                 bind(field, field.size(), Side::Source, scope.inside({loop->source}));
             }
             for (Row &inner : row.rows)

@@ -15,7 +15,6 @@ enum class Side { Source, Target };
 enum class Style {
     Functions, ///< It calls those of the first step.
     Plain, ///< See plain_steps.h.
-    Version1, ///< As Functions, but as version 1.1 wrote it. Only needed to recognize such steps.
 };
 
 /// The surroundings of a row.

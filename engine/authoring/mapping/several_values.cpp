@@ -15,8 +15,8 @@ namespace millrace::authoring::mapping {
 namespace {
 
 // A letter for each field, by HL7 2.5.1 or else the nearest version that has it: t for TX and FT, u
-// for an unknown type, and otherwise v. A capital means that it may repeat. This is a fixed extract
-// of resources/hl7/names.txt, because a correction there would turn saved rows into scripts.
+// for an unknown type, and otherwise v. A capital means that it may repeat. This is an extract of
+// resources/hl7/names.txt, which only the window has.
 constexpr char hl7FieldLetters[] =
     " ABS:vvvvvvvvvvvvvv ACC:vvvvvvvvvvvv ADD:v ADJ:vvvvvvvvvvvvvvv AFF:vvvVv AIG:vvvvVvvvvvvvvv"
     " AIL:vvVvvvvvvvvv AIP:vvVvvvvvvvvv AIS:vvvvvvvvvvVV AL1:vvvvVv APR:VVVvV"
@@ -83,38 +83,27 @@ QChar letterOf(const PathPart &field)
                                                                          : QChar(u'U');
 }
 
-// A time stamp has a second component only on paper.
-bool isCompositeField(const PathPart &part)
+const Hl7Type *hl7TypeOf(const PathPart &part)
 {
     const QStringList names = part.name.split(u'.');
     const Hl7Type *type = Hl7Definitions::of("2.5.1")->segment(names[0].toLatin1());
     for (qsizetype at = 1; type && at < names.size(); ++at)
         type = type->part(names[at].toInt());
-    return type && !type->parts.empty() && type->name != "TS";
+    return type;
 }
 
-bool mayHaveSeveralValues(const Path &field, const Assignment &assignment, const Table &table)
+QByteArray fieldTypeName(const Path &path, Format::Kind kind)
 {
-    const Format::Kind kind = table.inbound.kind;
-    const ValueType type = valueTypeOf(field, kind);
-    if (type == ValueType::Text)
-        return false;
+    const PathPart *field = hl7FieldIn(path, kind);
+    const Hl7Type *type = field ? hl7TypeOf(*field) : nullptr;
+    return type ? QByteArray(type->name) : QByteArray();
+}
 
-    const bool keepsRepetitions = keepsRepetitionsApart(assignment.target,
-                                                        table.targetFormat().kind);
-    const auto mayRepeat = [&](const PathPart &part) {
-        if (part.index != PathPart::single)
-            return false;
-        if (kind != Format::Kind::Hl7)
-            return !keepsRepetitions && !part.name.startsWith(u'@');
-        return !part.name.contains(u'.') && hl7SegmentMayRepeat(part.name);
-    };
-    const qsizetype depth = kind == Format::Kind::Hl7 ? field.back().name.count(u'.') : 0;
-    const bool mayHaveParts = (depth == 1 && type != ValueType::Value)
-        || (depth > 0 && isCompositeField(field.back()));
-    return std::any_of(field.begin() + qsizetype(boundLength(field)), field.end(), mayRepeat)
-        || (keepsRepetitionsApart(field, kind) && !keepsRepetitions)
-        || (mayHaveParts && depth + keptPartLevels(assignment, table) < 3);
+// A time stamp has a second component only on paper.
+bool isCompositeField(const PathPart &part)
+{
+    const Hl7Type *type = hl7TypeOf(part);
+    return type && !type->parts.empty() && type->name != "TS";
 }
 
 } // namespace
@@ -166,21 +155,43 @@ int keptPartLevels(const Assignment &assignment, const Table &table)
     for (const Conversion &conversion : assignment.conversions) {
         const Conversion::Kind kind = conversion.kind;
         if (kind == Expression)
-            return 0;
+            return anyPartLevels;
         if (kind == Date || kind == Codes || kind == Number || kind == Boolean)
-            return 2; // These have warnings of their own.
+            return 2; // These fail by themselves.
     }
+    if (!assignment.variable.isEmpty())
+        return anyPartLevels;
     if (!hl7FieldIn(assignment.target, table.targetFormat().kind))
         return 0;
     return 3 - int(assignment.target.back().name.count(u'.'));
 }
 
-bool mayJoinSilently(const Assignment &assignment, const Table &table)
+UsualPick usualPickOf(const Source &source, const Assignment &assignment, const Table &table)
 {
-    return std::ranges::any_of(assignment.sources, [&](const Source &source) {
-        return source.pick == Source::Pick::Joined
-            && mayHaveSeveralValues(source.field, assignment, table);
-    });
+    static const QByteArrayList personalTypes{"XPN", "XAD", "XTN"};
+    const ValueType type = valueTypeOf(source.field, table.inbound.kind);
+    if (type == ValueType::Text)
+        return UsualPick::Lines;
+    if (!source.where && keepsRepetitionsApart(assignment.target, table.targetFormat().kind))
+        return UsualPick::Repetitions;
+    if (type == ValueType::ByResultType)
+        return UsualPick::ByResultType;
+    return personalTypes.contains(fieldTypeName(source.field, table.inbound.kind))
+        ? UsualPick::FirstRepetition
+        : UsualPick::Only;
+}
+
+QString leadingComponentOf(const Path &field)
+{
+    if (fieldTypeName(field, Format::Kind::Hl7) != "XTN")
+        return {};
+    const QString name = field.back().name;
+    const int component = name.section(u'.', 2, 2).toInt();
+    const bool isPartOfNumber = component >= 5 && component <= 8;
+    const bool standsAlone = component == 1 || component == 4 || component == 12;
+    if (!isPartOfNumber && !standsAlone)
+        return {};
+    return u"%1.%2"_s.arg(name.section(u'.', 0, 1)).arg(isPartOfNumber ? 7 : component);
 }
 
 Path qualifierField(const Path &field, const Qualifier &qualifier)
@@ -192,7 +203,7 @@ Path qualifierField(const Path &field, const Qualifier &qualifier)
 
 Path qualifierField(const Source &source)
 {
-    return qualifierField(source.field, source.qualifier);
+    return qualifierField(source.field, source.where.value_or(Qualifier()));
 }
 
 Qualifier qualifierFor(const Path &field, const Path &key, const QString &value)

@@ -3,7 +3,7 @@
 
 /// \file
 /// What a row does if its source has several values. This decides what is known beforehand, and
-/// Mapping.choose() in functions.js does the rest. Reentrant.
+/// MappingTable.choose() in functions.js does the rest. Reentrant.
 
 #include "engine/authoring/mapping/table.h"
 
@@ -29,13 +29,28 @@ bool takesPick(const Source &source, const Assignment &assignment, const Table &
 /// Returns whether HL7 allows only one value without parts at `path`, as in PID-7.
 bool isSingleValue(const Path &path, Format::Kind kind);
 
-/// Returns how many levels of an HL7 value's parts do not silently become one text in `assignment`:
-/// 2 for components and subcomponents, 1 for only the latter, or 0.
+/// The result of keptPartLevels() for a variable or JavaScript, which takes any parts as one text.
+inline constexpr int anyPartLevels = 3;
+
+/// Returns how many levels of an HL7 value's parts `assignment` can take: 2 for components and
+/// subcomponents, 1 for only the latter, or 0.
 int keptPartLevels(const Assignment &assignment, const Table &table);
 
-/// Returns whether `assignment` is from version 1.2, and would join values that are not text in a
-/// message that its format allows.
-bool mayJoinSilently(const Assignment &assignment, const Table &table);
+/// What Source::Pick::Usual means for a source. Except for Lines, segments that differ fail.
+enum class UsualPick {
+    Only, ///< As Source::Pick::Only.
+    FirstRepetition, ///< The first name, address or phone number that is not empty.
+    Repetitions, ///< All of them, because the target can repeat.
+    Lines, ///< All lines of a text.
+    ByResultType, ///< Lines if OBX-2 says that the result is text, and otherwise Only.
+};
+
+/// Returns that meaning for `source`, which is one of those of `assignment`.
+UsualPick usualPickOf(const Source &source, const Assignment &assignment, const Table &table);
+
+/// Returns the component that tells which repetition of a phone number has a value for the HL7
+/// `field`, such as the local number for an area code. Returns an empty string if any part does.
+QString leadingComponentOf(const Path &field);
 
 /// Returns the whole path of the field that `qualifier` compares to select the items of `field`.
 Path qualifierField(const Path &field, const Qualifier &qualifier);

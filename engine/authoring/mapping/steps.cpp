@@ -3,10 +3,12 @@
 
 #include "engine/authoring/mapping/field_rule.h"
 #include "engine/authoring/mapping/functions_step.h"
+#include "engine/authoring/mapping/migration/earlier_functions.h"
 #include "engine/authoring/mapping/plain_steps.h"
 #include "engine/authoring/mapping/row_reader.h"
 #include "engine/authoring/mapping/row_text.h"
 #include "engine/authoring/mapping/row_writer.h"
+#include "engine/authoring/mapping/stored_data.h"
 #include "engine/base/literals.h"
 #include "engine/datatype/data_type.h"
 #include "engine/model/config/script_elements.h"
@@ -89,29 +91,76 @@ QString givenName(const PropertyTree &step, const RecognizedStep &recognized)
     return name == recognized.generatedName ? QString() : name;
 }
 
-// `position` is that of the first of `steps`.
-std::vector<Row> readRows(const Steps &steps, const Scope &scope, std::vector<int> position)
+// A loop of an earlier version is converted with all its steps or not at all, because their
+// functions cannot share its items with the present ones.
+bool isPartlyConverted(const Row &loop)
 {
-    std::vector<Row> rows;
-    for (const PropertyTree &step : steps) {
-        if (!scope.levels.empty() || !isHelperStep(step)) {
-            const RecognizedStep found = recognizeStep(step, scope);
-            Row row{
-                found.content, {},       givenName(step, found), step.flag("enabled", true),
-                step,          position, found.isGenerated,      found.style == Style::Version1};
-            if (const auto *loop = std::get_if<Loop>(&row.content)) {
-                Steps inner = inExecutionOrder(step.find("properties/children"));
-                if (found.isGenerated)
-                    inner.erase(inner.begin());
-                std::vector<int> first = position;
-                first.push_back(found.isGenerated ? 1 : 0);
-                row.rows = readRows(inner, scope.inside(*loop, found.indexVariable), first);
-            }
-            rows.push_back(std::move(row));
+    return loop.isOutdated && std::ranges::any_of(loop.rows, [](const Row &row) {
+               return !row.isGenerated && needsEarlierFunctions(row.step);
+           });
+}
+
+// Reads the steps of one transformer as rows.
+class RowsReader
+{
+public:
+    explicit RowsReader(const Steps &steps)
+        : m_hasPresentFunctions(std::ranges::any_of(steps, isFunctionsStep)),
+          m_hasEditedEarlierFunctions(std::ranges::any_of(steps, [](const PropertyTree &step) {
+              return definesEarlierFunctions(step) && !isEarlierHelperStep(step);
+          }))
+    {}
+
+    // `position` is that of the first of `steps`.
+    std::vector<Row> read(const Steps &steps, const Scope &scope, std::vector<int> position) const
+    {
+        std::vector<Row> rows;
+        for (const PropertyTree &step : steps) {
+            if (!scope.levels.empty() || !isHidden(step))
+                rows.push_back(read(step, scope, position));
+            ++position.back();
         }
-        ++position.back();
+        return rows;
     }
-    return rows;
+
+private:
+    // Only one step before the rows can be hidden; see hidden_steps.h.
+    bool isHidden(const PropertyTree &step) const
+    {
+        return isFunctionsStep(step) || isLastStep(step)
+            || (!m_hasPresentFunctions && isEarlierHelperStep(step));
+    }
+
+    Row read(const PropertyTree &step, const Scope &scope, const std::vector<int> &position) const
+    {
+        Row script{Script(), {}, step.string("name"), step.flag("enabled", true), step, position};
+        const RecognizedStep found = recognizeStep(step, scope);
+        if (found.isOutdated && m_hasEditedEarlierFunctions)
+            return script;
+
+        Row row = script;
+        row.content = found.content;
+        row.name = givenName(step, found);
+        row.isGenerated = found.isGenerated;
+        row.isOutdated = found.isOutdated;
+        if (const auto *loop = std::get_if<Loop>(&row.content)) {
+            Steps inner = inExecutionOrder(step.find("properties/children"));
+            if (found.isGenerated)
+                inner.erase(inner.begin());
+            std::vector<int> first = position;
+            first.push_back(found.isGenerated ? 1 : 0);
+            row.rows = read(inner, scope.inside(*loop, found.indexVariable), first);
+        }
+        return isPartlyConverted(row) ? script : row;
+    }
+
+    const bool m_hasPresentFunctions;
+    const bool m_hasEditedEarlierFunctions;
+};
+
+std::vector<Row> readRows(const Steps &steps, const Table &table)
+{
+    return RowsReader(steps).read(steps, {table}, {0});
 }
 
 bool containsJavaScript(const Row &row)
@@ -181,9 +230,7 @@ private:
         PropertyTree step = row.step;
         const bool isScript = std::holds_alternative<Script>(row.content);
         RecognizedStep found = isScript ? RecognizedStep() : recognizeStep(step, scope);
-        const bool hasOtherStyle = found.isGenerated && found.style != scope.style
-            && (found.style != Style::Version1 || !row.isOutdated);
-        if (step.name.isEmpty() || found.content != row.content || hasOtherStyle) {
+        if (step.name.isEmpty() || found.content != row.content || found.isGenerated) {
             const QString index = step.trimmed("properties/indexVariable");
             if (!index.isEmpty() && !index.startsWith(u"itemIndex") && containsJavaScript(row)) {
                 return Error{
@@ -191,14 +238,19 @@ private:
                     u"Cannot rewrite the Iterator over %1, because its scripts may use "
                     "the index variable %2"_s.arg(step.trimmed("properties/target"), index)};
             }
-            ASSIGN_OR_RETURN(step, generateStep(row.content, scope));
-            found = {row.content, true, step.string("name"), {}, scope.style};
+            ASSIGN_OR_RETURN(const PropertyTree generated, generateStep(row.content, scope));
+            const QString code = generatedCodeOf(step);
+            const bool isCurrent = found.content == row.content && storedDataIn(code)
+                && isSameCode(code, generatedCodeOf(generated));
+            if (!isCurrent)
+                step = generated;
+            found = {row.content, true, generated.string("name")};
         }
         if (row.name != givenName(step, found))
             step.set("name", (row.name.isEmpty() ? found.generatedName : row.name).toUtf8());
         if (row.isEnabled != step.flag("enabled", true))
             step.set("enabled", row.isEnabled ? "true" : "false");
-        m_needsFunctions |= found.isGenerated && found.style != Style::Plain
+        m_needsFunctions |= found.isGenerated && scope.style != Style::Plain
             && !std::holds_alternative<RemoveEmptyValues>(row.content);
 
         if (const auto *loop = std::get_if<Loop>(&row.content)) {
@@ -217,15 +269,6 @@ private:
     bool m_needsFunctions = false;
 };
 
-// Whether `rows` make JSON numbers, which RemoveEmptyValues of version 1.1 would rewrite.
-bool keepsDigits(const std::vector<Row> &rows)
-{
-    return std::ranges::any_of(rows, [](const Row &row) {
-        const auto *assignment = std::get_if<Assignment>(&row.content);
-        return keepsDigits(row.rows) || (assignment && !row.isOutdated);
-    });
-}
-
 void replaceCodeOfRows(PropertyTree &list, const std::vector<Row> &rows, const Table &table)
 {
     const std::vector<size_t> order = scriptElementOrder(list);
@@ -236,17 +279,8 @@ void replaceCodeOfRows(PropertyTree &list, const std::vector<Row> &rows, const T
         if (!row.isGenerated || std::holds_alternative<RemoveEmptyValues>(row.content))
             continue;
         QByteArray text = rowText(row.content, table).toUtf8();
-        const auto *assignment = std::get_if<Assignment>(&row.content);
         if (row.isOutdated)
-            text += "\nAs version 1.1 wrote it";
-        else if (assignment
-                 && std::ranges::count(assignment->sources, Source::Pick::Joined, &Source::pick)
-                     > 0)
-            text += "\nAs version 1.2 wrote it";
-        else if (assignment && assignment->hasUnconfirmedTarget)
-            text += "\nAs version 1.3 wrote it";
-        else if (assignment && assignment->joinsEmptyFields)
-            text += "\nAlso if its fields are empty";
+            text += "\nNot yet updated";
         if (PropertyTree *inner = step.find("properties/children")) {
             inner->children.erase(inner->children.begin()
                                   + qsizetype(scriptElementOrder(*inner).front()));
@@ -279,7 +313,7 @@ QByteArray outboundTemplateOf(const PropertyTree &transformer)
 
 bool isHelperStep(const PropertyTree &step)
 {
-    return isFunctionsStep(step) || isLastStep(step);
+    return isFunctionsStep(step) || isLastStep(step) || isEarlierHelperStep(step);
 }
 
 Arrival arrivalAt(const PropertyTree &connector)
@@ -319,30 +353,31 @@ Table readFormats(const PropertyTree &transformer, Arrival arrival)
 Table readTable(const PropertyTree &transformer, Arrival arrival)
 {
     Table table = readFormats(transformer, arrival);
-    table.rows = readRows(inExecutionOrder(transformer.child("elements")), {table}, {0});
+    table.rows = readRows(inExecutionOrder(transformer.child("elements")), table);
     return table;
 }
 
 Result<void> writeTable(PropertyTree &transformer, const Table &table)
 {
+    if (hasOutdatedRows(table.rows)) {
+        if (table == readTable(transformer, table.arrival))
+            return {};
+        return Error{ErrorCode::Invalid, u"Update the table before you change it."_s};
+    }
+
     const Steps before = inExecutionOrder(transformer.child("elements"));
     RowsWriter writer;
-    std::vector<Row> rows = table.rows;
-    for (Row &row : rows) {
-        if (std::holds_alternative<RemoveEmptyValues>(row.content) && keepsDigits(rows))
-            row.isOutdated = false;
-    }
-    ASSIGN_OR_RETURN(Steps steps, writer.write(rows, {table}));
+    ASSIGN_OR_RETURN(Steps steps, writer.write(table.rows, {table}));
+    keepEarlierHelperSteps(steps, before);
     // Scripts may use the functions too, for example after a generated step has been edited.
-    const bool keepsFunctions = std::ranges::any_of(before, isFunctionsStep)
-        && std::ranges::any_of(steps, [](const PropertyTree &step) {
-                                    return writeProperties(step).contains("Mapping.");
-                                });
+    const bool keepsFunctions = std::ranges::any_of(steps, [](const PropertyTree &step) {
+        return writeProperties(step).contains("MappingTable.");
+    });
     // Only that step holds these settings.
     if (writer.needsFunctions() || keepsFunctions || !table.inbound.structure.isEmpty()
         || !table.targetFormat().structure.isEmpty() || table.outbound.hasHeader) {
         Table written = table;
-        written.rows = readRows(steps, {table}, {0});
+        written.rows = readRows(steps, table);
         RETURN_IF_ERROR(addHelperSteps(steps, written));
     }
 
@@ -393,10 +428,12 @@ PropertyTree withRowTexts(PropertyTree document)
     if (list && (document.name == "transformer" || document.name == "responseTransformer")) {
         const Table table = readTable(document);
         const QByteArray code = writeProperties(*list);
-        const bool lacksFunctions = hasGeneratedRows(table.rows) && code.contains("Mapping.")
-            && !code.contains("var Mapping = ");
+        const bool lacksFunctions = hasGeneratedRows(table.rows) && code.contains("MappingTable.")
+            && !code.contains("var MappingTable = ");
         replaceCodeOfRows(*list, table.rows, table);
         std::erase_if(list->children, isHelperStep);
+        if (!table.zone.isEmpty())
+            document.set("timeZone", table.zone.toUtf8());
         if (lacksFunctions)
             document.set("mappingFunctions", "missing");
     }

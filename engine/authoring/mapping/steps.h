@@ -23,7 +23,7 @@ Table readFormats(const PropertyTree &transformer, Arrival arrival = Arrival::Wh
 /// Returns the outbound template without the whitespace around it.
 QByteArray outboundTemplateOf(const PropertyTree &transformer);
 
-/// Returns whether `step` is one that writeTable() adds for the rows, of any version and unedited:
+/// Returns whether `step` is one that writeTable() adds for the rows, and is unedited:
 /// the first, which defines functions, or the last, which finishes the message.
 bool isHelperStep(const PropertyTree &step);
 
@@ -32,7 +32,8 @@ bool isHelperStep(const PropertyTree &step);
 /// there is a template. After changing those, read the table, give it its earlier rows and write
 /// it. An inbound header row is written to the data type's Header records.
 ///
-/// Fails with Invalid, naming the field, if a row cannot run. Nothing is changed then.
+/// Fails with Invalid, naming the field, if a row cannot run, and for any
+/// change of a table that has outdated rows. Nothing is changed then.
 Result<void> writeTable(PropertyTree &transformer, const Table &table);
 
 /// Fails like writeTable().

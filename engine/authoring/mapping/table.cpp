@@ -25,7 +25,38 @@ PropertyTree contentOf(PropertyTree step)
     return step;
 }
 
+template<typename Part>
+std::vector<Part *> partsOfCondition(auto &condition)
+{
+    if (!condition)
+        return {};
+    std::vector<Part *> parts{&*condition};
+    for (Part &other : condition->also)
+        parts.push_back(&other);
+    return parts;
+}
+
 } // namespace
+
+Condition Condition::ofScript(const QString &script)
+{
+    return {{Source::Kind::Expression, {}, script}, Test::Exactly};
+}
+
+bool Condition::isScript() const
+{
+    return subject.kind == Source::Kind::Expression && test == Test::Exactly && values.isEmpty();
+}
+
+std::vector<Condition *> partsOf(std::optional<Condition> &condition)
+{
+    return partsOfCondition<Condition>(condition);
+}
+
+std::vector<const Condition *> partsOf(const std::optional<Condition> &condition)
+{
+    return partsOfCondition<const Condition>(condition);
+}
 
 bool Assignment::isRemoval() const
 {
@@ -155,18 +186,15 @@ std::vector<Path> fieldsReadBy(const Row &row, Format::Kind kind)
     const auto &assignment = std::get<Assignment>(row.content);
     std::vector<Path> paths;
     std::vector<Source> sources = assignment.sources;
-    if (assignment.condition)
-        sources.push_back(assignment.condition->subject);
+    for (const Condition *condition : partsOf(assignment.condition))
+        sources.push_back(condition->subject);
     for (const Source &source : sources) {
         if (source.field.empty())
             continue;
         Path &path = paths.emplace_back(source.field);
-        if (!row.isOutdated && kind != Format::Kind::Csv) {
+        if (kind != Format::Kind::Csv) {
             for (PathPart &part : path)
                 part.index = part.index == PathPart::single ? PathPart::current : part.index;
-        } else if (kind == Format::Kind::Hl7 && assignment.copy == Assignment::Copy::Text) {
-            while (path.back().name.count(u'.') < 3)
-                path.push_back({path.back().name + u".1"_s});
         }
     }
     return paths;
@@ -203,6 +231,12 @@ bool hasGeneratedRows(const std::vector<Row> &rows)
     return std::ranges::any_of(rows, [](const Row &row) {
         return row.isGenerated || row.step.name.isEmpty() || hasGeneratedRows(row.rows);
     });
+}
+
+bool hasOutdatedRows(const std::vector<Row> &rows)
+{
+    return std::ranges::any_of(
+        rows, [](const Row &row) { return row.isOutdated || hasOutdatedRows(row.rows); });
 }
 
 } // namespace millrace::authoring::mapping

@@ -40,13 +40,6 @@ using Path = std::vector<PathPart>;
 
 using millrace::Quantifier;
 
-/// How a condition reads a field. A saved condition keeps its meaning until it is edited.
-enum class Meaning {
-    Current, ///< As docs/reference/conditions.md describes it.
-    /// As up to version 1.5, which compared a value only with the first text of the field.
-    Former,
-};
-
 /// Selects items by another of their fields, as in "PID-3.1 where PID-3.5 is MR". It is relative to
 /// the source, and so follows that into and out of loops.
 struct Qualifier
@@ -56,7 +49,7 @@ struct Qualifier
     QStringList values = {};
     ConditionTest test = ConditionTest::OneOf;
     Quantifier quantifier = Quantifier::Any; ///< Among the values of `key` in one item.
-    Meaning meaning = Meaning::Current; ///< A Former one is always OneOf, with one value.
+    LetterCase letterCase = LetterCase::Respected;
 
     bool operator==(const Qualifier &) const = default;
 };
@@ -76,29 +69,28 @@ struct Source
         Variable, ///< From any map, as with `$()`.
         Constant,
         Counter, ///< The number of the innermost loop's item, from 1.
-        Expression, ///< One line of JavaScript.
+        Expression, ///< JavaScript: an expression, or statements with `return`.
         /// The only source of a row that removes its target, where no index means all items. No
         /// other field moves. An OBR or ORC goes with the other segments of its order.
         Removal,
         RemovalWithNotes, ///< Likewise, and an HL7 segment goes with its notes.
     };
 
-    /// What an assignment takes of a field that has several values. CSV has only Unchosen.
+    /// What an assignment takes of a field that has several values. CSV has only Usual.
     enum class Pick {
-        Unchosen, ///< The lines of a text. Otherwise the safest answer, with a warning.
-        First,
-        All,
-        Match, ///< The one that `qualifier` selects.
-        MatchOrNone, ///< Likewise, but without a warning if there is none.
-        Joined, ///< All of them, although the user has not chosen that. Version 1.2 wrote such
-                ///< rows.
+        Usual, ///< What suits the types of the source and the target. See usualPickOf().
+        Only, ///< Several that differ fail the message.
+        First, ///< The value in the first item, even if it is empty. A text keeps its lines.
+        All, ///< Repetitions in an HL7 field without an index, and lines elsewhere.
     };
 
     Kind kind = Kind::Constant;
     Path field = {}; ///< Only for Field.
     QString text = {}; ///< Only for Variable, Constant and Expression.
-    Pick pick = Pick::Unchosen;
-    Qualifier qualifier = {}; ///< Only for Match and MatchOrNone.
+    Pick pick = Pick::Usual; ///< Among the items that `where` selects.
+    std::optional<Qualifier> where = {};
+    /// Only with `where`: it causes no warning if there are values, but none is selected.
+    bool isMatchOptional = false;
 
     bool operator==(const Source &) const = default;
 };
@@ -106,8 +98,8 @@ struct Source
 /// Inbound codes, each with its outbound code.
 using CodeTable = std::vector<std::pair<QString, QString>>;
 
-/// A change of a text. What Date, Codes, Number or Boolean cannot convert passes unchanged, with a
-/// warning.
+/// A change of a text. A value that Date, Codes, Number, Boolean or Expression cannot convert fails
+/// the message, unless `fallback` or `keepsOthers` is set. An empty value and HL7's null never do.
 struct Conversion
 {
     enum class Kind {
@@ -116,22 +108,22 @@ struct Conversion
         LowerCase,
         Trim,
         Default, ///< Replaces an empty text with `fallback`.
-        Codes, ///< Other codes become `fallback` if it is set. An empty text is not a code.
+        Codes, ///< An empty text is converted only if it is listed.
         Number, ///< Only as the last conversion for a JSON target.
         Boolean, ///< Likewise.
         Expression,
     };
 
     Kind kind = Kind::Trim;
-    /// Only for Date: "HL7", "ISO", "ISO date", or a pattern of yyyy, MM, M, dd, d, HH, H, mm and
-    /// ss. The first two keep the precision and the zone. In ISO, a time without a zone gets the
-    /// engine's.
+    /// Only for Date: one of the namedDateFormats, or a pattern. See date_formats.h.
     QString from = {};
     QString to = {};
     CodeTable codes = {}; ///< Only for Codes.
-    std::optional<QString> fallback = {}; ///< Only for Default and Codes.
-    QString expression = {}; ///< Only for Expression: one line of JavaScript that uses `value`.
-    bool keepsOtherCodes = false; ///< Only for Codes without `fallback`: they cause no warning.
+    /// The value of Default. For other kinds, it replaces what they cannot convert.
+    std::optional<QString> fallback = {};
+    /// Only for Expression: JavaScript that uses `value`, in the form of Source::Kind::Expression.
+    QString expression = {};
+    bool keepsOthers = false; ///< Without `fallback`: what cannot be converted stays as it is.
 
     bool operator==(const Conversion &) const = default;
 };
@@ -142,15 +134,26 @@ struct Condition
 {
     using Test = ConditionTest;
 
-    Source subject;
+    Source subject = {};
     Test test = Test::OneOf;
     QStringList values = {};
-    Quantifier quantifier = Quantifier::First; ///< First is always of the Former meaning.
+    Quantifier quantifier = Quantifier::Any;
     std::vector<Qualifier> where = {}; ///< Relative to the subject, the outermost first.
-    Meaning meaning = Meaning::Current;
+    LetterCase letterCase = LetterCase::Respected;
+    std::vector<Condition> also = {}; ///< These must hold too. They have no `also` of their own.
+
+    /// Returns the condition that holds if the value of `script` is truthy. It has the form of
+    /// Source::Kind::Expression.
+    static Condition ofScript(const QString &script);
+    /// Returns whether this is such a condition. Its script is the text of `subject`.
+    bool isScript() const;
 
     bool operator==(const Condition &) const = default;
 };
+
+/// Returns `condition` and those in its `also`, or none.
+std::vector<Condition *> partsOf(std::optional<Condition> &condition);
+std::vector<const Condition *> partsOf(const std::optional<Condition> &condition);
 
 /// Gives a field or a variable a value. An empty value clears a field, but creates none.
 struct Assignment
@@ -169,15 +172,10 @@ struct Assignment
     Copy copy = Copy::Text;
     QString variable = {};
     QString map = {}; ///< Only for a variable: the name in scripts, such as "channelMap".
-    /// Version 1.3 wrote the row, which runs once although it may be meant for each matching item.
-    bool hasUnconfirmedTarget = false;
     std::optional<Condition> condition = {}; ///< Unless it holds, the target stays as it is.
     /// In place, the row runs for each segment that the target names, and reads others from the
     /// group of that. In a loop, this is the current segment. See own_segments.h.
     bool isForEverySegment = false;
-    /// Version 1.5 or an earlier one wrote the row, although isJoinOfFields(). It writes its
-    /// constants even if its fields are empty, and takes HL7's null as a text.
-    bool joinsEmptyFields = false;
 
     /// Returns whether the row joins only fields and constants, with at least one field. The result
     /// is then empty or null where all those fields are.
@@ -227,7 +225,8 @@ struct Row
     /// Where readTable() found `step`: its position in the transformer, and then in each Iterator.
     std::vector<int> position = {};
     bool isGenerated = false; ///< Whether `step` is from writeTable(), and not from OIE's editor.
-    /// Whether `step` is as version 1.1 wrote it. It then reads only the first text of each source.
+    /// Whether `step` has code that only a migration can read. Such a table runs as it was saved,
+    /// and cannot be changed before updateTable().
     bool isOutdated = false;
 
     /// Compares `step` only for a Script, and without its sequence numbers. Ignores the members
@@ -249,7 +248,6 @@ struct Format
     QStringList columnNames = {}; ///< Only for inbound Csv: the data type's Column names.
     /// What the data type has converted to XML, which decides how fields are named.
     RecordLayout records = RecordLayout::None;
-    int firstXmlIndex = 1; ///< In the text of a row. Steps from versions up to 1.3 have 0.
 
     bool operator==(const Format &) const = default;
 };
@@ -272,6 +270,10 @@ struct Table
     /// empty for X12, where each message has its own delimiters.
     std::optional<QStringList> delimiters = {};
     Arrival arrival = Arrival::Whole;
+    /// The ID of the time zone, such as "America/Chicago", for a time that needs an offset although
+    /// neither it nor MSH-7 has one. If empty, writing a table that needsZone() stores the
+    /// engine's.
+    QString zone = {};
 
     const Format &targetFormat() const { return isInPlace ? inbound : outbound; }
     bool operator==(const Table &) const = default;
@@ -323,5 +325,8 @@ Path overwrittenSource(const Table &table, const RowPath &path);
 
 /// Returns whether any of `rows`, at any depth, is generated or has no step yet.
 bool hasGeneratedRows(const std::vector<Row> &rows);
+
+/// Returns whether any of `rows`, at any depth, is Row::isOutdated.
+bool hasOutdatedRows(const std::vector<Row> &rows);
 
 } // namespace millrace::authoring::mapping

@@ -2,14 +2,9 @@
 #include "engine/authoring/mapping/table_problems.h"
 
 #include "engine/authoring/mapping/csv_rows.h"
-#include "engine/authoring/mapping/drop_planner.h"
 #include "engine/authoring/mapping/functions_step.h"
-#include "engine/authoring/mapping/matched_items.h"
-#include "engine/authoring/mapping/missed_segments.h"
+#include "engine/authoring/mapping/migration/table_update.h"
 #include "engine/authoring/mapping/plain_steps.h"
-#include "engine/authoring/mapping/row_text.h"
-#include "engine/authoring/mapping/scope.h"
-#include "engine/authoring/mapping/several_values.h"
 #include "engine/authoring/mapping/steps.h"
 #include "engine/datatype/delimited/delimited_header.h"
 #include "engine/model/config/script_elements.h"
@@ -39,105 +34,14 @@ std::vector<Path> sourceFieldsOf(const Row &row)
     if (const auto *assignment = std::get_if<Assignment>(&row.content)) {
         for (const Source &source : assignment->sources)
             fields.push_back(source.field);
-        if (assignment->condition)
-            fields.push_back(assignment->condition->subject.field);
-    } else if (const auto *loop = std::get_if<Loop>(&row.content); loop && loop->condition) {
-        fields.push_back(loop->condition->subject.field);
+        for (const Condition *condition : partsOf(assignment->condition))
+            fields.push_back(condition->subject.field);
+    } else if (const auto *loop = std::get_if<Loop>(&row.content)) {
+        for (const Condition *condition : partsOf(loop->condition))
+            fields.push_back(condition->subject.field);
     }
     std::erase(fields, Path());
     return fields;
-}
-
-// A cell of CSV has no parts, and a constant has nothing to lose.
-bool mayLoseValue(const Row &row, const Table &table)
-{
-    const auto *assignment = std::get_if<Assignment>(&row.content);
-    if (!row.isOutdated || !row.isEnabled || !assignment)
-        return false;
-    const auto mayFail = [](const Conversion &conversion) {
-        using enum Conversion::Kind;
-        return conversion.kind == Date || conversion.kind == Number || conversion.kind == Boolean
-            || (conversion.kind == Codes && !conversion.fallback);
-    };
-    return std::ranges::any_of(assignment->conversions, mayFail)
-        || std::ranges::any_of(sourceFieldsOf(row), [&](const Path &field) {
-               if (table.inbound.kind == Format::Kind::Csv)
-                   return field.front().index != PathPart::current && field.front().index <= 0;
-               return assignment->copy == Assignment::Copy::Text
-                   || table.inbound.kind != Format::Kind::Hl7 || withAllItems(field, 0) != field;
-           });
-}
-
-// Returns the number of leading parts of `field` whose indexes the user has chosen. `read` has the
-// sources of all rows.
-size_t chosenLength(const Path &field, const Path &target, const Table &table,
-                    const std::vector<Path> &read)
-{
-    size_t length = 0;
-    for (const Path &other : read) {
-        const auto [own, others] = std::ranges::mismatch(field, other);
-        if (own != field.end() && others != other.end() && own->name == others->name
-            && others->index > 0)
-            length = std::max(length, size_t(own - field.begin()) + 1);
-    }
-    if (table.isInPlace)
-        length = std::max(length, size_t(std::ranges::mismatch(field, target).in1 - field.begin()));
-    // One outbound segment cannot tell several inbound ones apart. The drag offered a loop.
-    const auto isSegment = [](const PathPart &part) { return !part.name.contains(u'.'); };
-    if (table.inbound.kind == Format::Kind::Hl7 && table.targetFormat().kind == Format::Kind::Hl7
-        && std::ranges::any_of(
-            target, [&](const PathPart &part) { return isSegment(part) && part.index >= 0; }))
-        length = std::max(length, size_t(std::ranges::count_if(field, isSegment)));
-    return length;
-}
-
-void updateRows(std::vector<Row> &rows, const Table &table, const std::vector<Path> &read)
-{
-    for (Row &row : rows) {
-        updateRows(row.rows, table, read);
-        auto *assignment = std::get_if<Assignment>(&row.content);
-        const bool isOfVersion1 = std::exchange(row.isOutdated, false);
-        if (!assignment)
-            continue;
-        for (Source &source : assignment->sources) {
-            if (source.pick == Source::Pick::Joined)
-                source.pick = Source::Pick::Unchosen;
-        }
-        if (!isOfVersion1)
-            continue;
-
-        const Assignment before = *assignment;
-        for (Source &source : assignment->sources) {
-            const int index = source.field.empty() ? 0 : source.field.back().index;
-            source.field = withAllItems(source.field,
-                                        chosenLength(source.field, before.target, table, read));
-            keepCopiedItem(*assignment, index, table.inbound.kind);
-        }
-        if (*assignment != before)
-            *assignment = keepingRepetitions(*assignment, table, rows);
-    }
-}
-
-Assignment withConfirmedTarget(Assignment assignment, const Table &table, MeantItem meant)
-{
-    if (meant == MeantItem::Matching)
-        return withMatchedTarget(assignment, table);
-    assignment.target = explicitTarget(assignment, table);
-    assignment.hasUnconfirmedTarget = false;
-    return assignment;
-}
-
-std::optional<Diagnostic> targetProblemOf(const Row &row, const Table &table)
-{
-    const auto *assignment = std::get_if<Assignment>(&row.content);
-    if (!assignment || !assignment->hasUnconfirmedTarget || !row.isEnabled)
-        return std::nullopt;
-
-    // In a loop, for example, there is no first item to choose.
-    const Assignment first = withConfirmedTarget(*assignment, table, MeantItem::First);
-    return diagnostic(matchedItems(first, table) ? "ambiguous-target/unmatched"_code
-                                                 : "ambiguous-target/first"_code,
-                      {rowText(*assignment, table).section(u'\n', 0, 0)});
 }
 
 bool hasTableSteps(const PropertyTree *steps)
@@ -228,10 +132,6 @@ public:
         checkColumns(table);
         checkRuleColumns(table);
         checkAppendedHeader(table);
-        visitGeneratedRows(table.rows, [&](const Row &row) {
-            if (const std::optional<Diagnostic> problem = targetProblemOf(row, table))
-                report(*problem);
-        });
 
         const std::vector<size_t> order = scriptElementOrder(*steps);
         for (const size_t at : order) {
@@ -244,13 +144,8 @@ public:
             }
         }
 
-        checkOutdatedRows(table);
-        checkCaseRows(table, *steps);
-
-        const ShapeProblems shape = shapeProblemsOf(table);
-        reportRows("outdated-table/missed-segments"_code, shape.missedSegments);
-        reportRows("outdated-table/other-items"_code, shape.otherItems);
-        reportRows("outdated-table/added-segments"_code, shape.addedSegments);
+        for (const Diagnostic &problem : earlierStepProblems(table))
+            report(problem);
     }
 
 private:
@@ -348,55 +243,6 @@ private:
         }
     }
 
-    void checkOutdatedRows(const Table &table)
-    {
-        QStringList losing;
-        QStringList joining;
-        visitGeneratedRows(table.rows, [&](const Row &row) {
-            const auto *assignment = std::get_if<Assignment>(&row.content);
-            if (mayLoseValue(row, table))
-                losing << targetText(*assignment, table);
-            else if (assignment && row.isEnabled && mayJoinSilently(*assignment, table))
-                joining << targetText(*assignment, table);
-        });
-        reportRows("outdated-table/lost-values"_code, losing);
-        reportRows("outdated-table/joined-values"_code, joining);
-    }
-
-    void checkCaseRows(const Table &table, const PropertyTree &steps)
-    {
-        const auto forgetsSpelling = [](const PropertyTree &step) {
-            return isFunctionsStep(step) && !step.value("script").contains("Mapping.spellings");
-        };
-        const bool staysHl7 = table.inbound.kind == Format::Kind::Hl7
-            && (table.isInPlace || table.outbound.kind == Format::Kind::Hl7);
-        if (!staysHl7 || std::ranges::none_of(steps.children, forgetsSpelling))
-            return;
-
-        const auto changesCase = [](const Conversion &conversion) {
-            return conversion.kind == Conversion::Kind::UpperCase
-                || conversion.kind == Conversion::Kind::LowerCase;
-        };
-        QStringList targets;
-        visitGeneratedRows(table.rows, [&](const Row &row) {
-            const auto *assignment = std::get_if<Assignment>(&row.content);
-            if (assignment && row.isEnabled
-                && std::ranges::any_of(assignment->conversions, changesCase))
-                targets << targetText(*assignment, table);
-        });
-        reportRows("outdated-table/letter-case"_code, targets);
-    }
-
-    void reportRows(DiagnosticCode danger, QStringList targets)
-    {
-        constexpr qsizetype maxNamed = 3;
-        if (targets.isEmpty())
-            return;
-        if (targets.size() > maxNamed)
-            targets = targets.first(maxNamed) << u"…"_s;
-        report(diagnostic(danger, {targets.join(u", "_s)}));
-    }
-
     void report(const Diagnostic &problem)
     {
         const auto id = MetaDataId(m_connector.number("metaDataId", 0));
@@ -444,39 +290,9 @@ std::vector<ChannelProblem> checkTables(const PropertyTree &channel)
 
 Result<void> updateTable(PropertyTree &transformer, const PropertyTree &connector)
 {
-    Table table = readTable(
-        transformer, transformer.name == "transformer" ? arrivalAt(connector) : Arrival::Whole);
-    std::vector<Path> read;
-    visitGeneratedRows(table.rows, [&read](const Row &row) {
-        std::ranges::copy(sourceFieldsOf(row), std::back_inserter(read));
-    });
-    updateRows(table.rows, table, read);
-    updateShapeProblems(table);
-
-    const PropertyTree before = transformer;
-    RETURN_IF_ERROR(writeTable(transformer, table));
-    const QStringList missed = shapeProblemsOf(table).missedSegments;
-    if (missed.isEmpty() || transformer != before)
-        return {};
-    return Error{ErrorCode::Invalid,
-                 u"The loop over %1 has steps that depend on its groups. Replace it with rows "
-                 "whose targets begin with \"every %1\"."_s.arg(missed.last())};
-}
-
-Result<void> confirmTarget(PropertyTree &transformer, const Diagnostic &problem, MeantItem meant)
-{
-    Table table = readTable(transformer);
-    bool isFound = false;
-    visitGeneratedRows(table.rows, [&](Row &row) {
-        if (targetProblemOf(row, table) == problem) {
-            row.content = withConfirmedTarget(std::get<Assignment>(row.content), table, meant);
-            isFound = true;
-        }
-    });
-
-    if (!isFound)
-        return Error{ErrorCode::NotFound, u"The row has been changed or removed"_s};
-    return writeTable(transformer, table);
+    const Arrival arrival = transformer.name == "transformer" ? arrivalAt(connector)
+                                                              : Arrival::Whole;
+    return writeTable(transformer, withUpdatedRows(readTable(transformer, arrival)));
 }
 
 Result<void> recordTitles(PropertyTree &transformer, const QStringList &titles)

@@ -68,15 +68,13 @@ QStringList censoredOperands(QStringList operands, RuleValues values)
 QString censoredCondition(PropertyTree element, RuleValues values)
 {
     if (std::optional<mapping::FieldRule> rule = mapping::fieldRuleOf(element)) {
-        const QString remark = rule->remark();
-        *rule = rule->updated();
         const auto censor = [&](mapping::FieldTest &test) {
             test.values = censoredOperands(test.values,
                                            valuesBeside(mapping::pathText(test.field), values));
         };
         censor(rule->test);
         std::ranges::for_each(rule->where, censor);
-        return rule->label().replace(u'=' + omittedCode, omittedCode) + remark;
+        return rule->label().replace(u'=' + omittedCode, omittedCode);
     }
 
     const QString field = element.string("field");
@@ -182,7 +180,8 @@ private:
             source.text = omittedCode;
         if (source.kind == mapping::Source::Kind::Constant)
             censor(source.text);
-        censor(source.qualifier.values);
+        if (source.where)
+            censor(source.where->values);
     }
 
     void censor(mapping::Conversion &conversion) const
@@ -200,12 +199,12 @@ private:
 
     void censor(std::optional<mapping::Condition> &condition) const
     {
-        if (!condition)
-            return;
-        censor(condition->subject);
-        censor(condition->values);
-        for (mapping::Qualifier &qualifier : condition->where)
-            censor(qualifier.values);
+        for (mapping::Condition *part : partsOf(condition)) {
+            censor(part->subject);
+            censor(part->values);
+            for (mapping::Qualifier &qualifier : part->where)
+                censor(qualifier.values);
+        }
     }
 
     const RuleValues m_values;

@@ -38,6 +38,15 @@ QString withLevelsOfTheSwitch(QString levels)
     return levels;
 }
 
+QString withoutRemovedCodes(QString levels)
+{
+    for (const ChosenLevel &chosen : chosenLevels(levels)) {
+        if (chosen.code == "ambiguous-target")
+            levels = withLevel(levels, chosen.channelId, chosen.code, std::nullopt);
+    }
+    return levels;
+}
+
 } // namespace
 
 std::map<QString, QString> upgradedSettings(std::map<QString, QString> values)
@@ -47,6 +56,8 @@ std::map<QString, QString> upgradedSettings(std::map<QString, QString> values)
         QString &levels = values[u"warning.levels"_s];
         levels = withLevelsOfTheSwitch(levels);
     }
+    if (const auto levels = values.find(u"warning.levels"_s); levels != values.end())
+        levels->second = withoutRemovedCodes(levels->second);
     return values;
 }
 

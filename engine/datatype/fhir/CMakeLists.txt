@@ -6,6 +6,7 @@ millrace_add_module(millrace_fhir
         millrace_text
     SOURCES
         definitions.cpp
+        invariants.cpp
         validator.cpp
 )
 

@@ -3,6 +3,8 @@
 
 #include "engine/base/literals.h"
 #include "engine/datatype/fhir/definitions.h"
+#include "engine/datatype/fhir/invariants.h"
+#include "engine/datatype/fhir/json_members.h"
 #include "engine/text/byte_order_mark.h"
 #include "engine/text/json_tree.h"
 
@@ -17,19 +19,6 @@ namespace millrace::fhir {
 namespace {
 
 using Kind = JsonNode::Kind;
-
-const JsonNode *memberOf(const JsonNode &object, const QString &name)
-{
-    const auto found = std::ranges::find(object.children, '"' + name.toUtf8() + '"',
-                                         &JsonNode::name);
-    return found == object.children.end() ? nullptr : &*found;
-}
-
-QString stringMember(const JsonNode &object, const QString &name)
-{
-    const JsonNode *member = memberOf(object, name);
-    return member ? unquoteJson(member->scalar).value_or(QString()) : QString();
-}
 
 bool isJsonNull(const JsonNode &node)
 {
@@ -75,6 +64,10 @@ bool hasFormat(const QString &text, const Type &type)
         return isBase64(text);
     if (!type.format.match(text).hasMatch())
         return false;
+    for (const QString &scheme : {u"oid"_s, u"uuid"_s}) {
+        if (type.name == u"uri" && text.startsWith(u"urn:%1:"_s.arg(scheme)))
+            return findType(scheme)->format.match(text).hasMatch();
+    }
     if (isIntegerType(type.name)) {
         bool fits = false;
         text.toInt(&fits);
@@ -158,6 +151,8 @@ private:
                 present.insert(name, {});
             }
         }
+        for (const Problem &problem : brokenInvariants(object, type.name))
+            report(path + problem.path, problem.text);
     }
 
     static QString whyUnknown(const QString &name, const Type &type)

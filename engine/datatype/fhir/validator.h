@@ -25,8 +25,9 @@ struct Problem
 /// The most problems that validate() returns.
 inline constexpr size_t maxProblems = 200;
 
-/// Checks structure, cardinality, choice types, the formats of values and required value sets.
-/// Profiles, invariants and references are not checked. Malformed JSON is a Problem too.
+/// Checks structure, cardinality, choice types, the formats of values, required value sets, and
+/// the invariants of the data types and of Bundle. Those of other resources, profiles and
+/// references are not checked. Malformed JSON is a Problem too.
 std::vector<Problem> validate(QByteArrayView json);
 
 /// Returns the `resourceType` of `json`, or an empty string unless it names a resource of R4.

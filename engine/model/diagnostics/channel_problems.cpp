@@ -732,43 +732,30 @@ std::vector<DiagnosticType> scriptWarningRows()
               {"value",
                "as in OIE, \"%1\" combines with the whole condition, which may then "
                "always be true. Give each value a row."}}},
-        {.code = "ambiguous-target",
-         .meaning = "A mapping row from version 1.3 reads the item that meets its condition, but "
-                    "can overwrite another one.",
-         .remedy = "Click **Choose the item…** in Problems.",
-         .texts = {{"first",
-                    "the row %1 from version 1.3 writes to the first item, even if another one "
-                    "matches. Choose the item that it should change."},
-                   {"unmatched",
-                    "the row %1 from version 1.3 also overwrites its target in an item that does "
-                    "not match. Choose the item that it should change."}}},
+        {.code = "former-table-rows",
+         .meaning = "Steps of a mapping table from an earlier version were edited, or mean what no "
+                    "row does. They run as they were saved, and are shown as scripts.",
+         .remedy = "Check what they do with repeated and missing values, or replace them by rows.",
+         .texts = {{"",
+                    "these steps from an earlier version are shown as scripts, and may take the "
+                    "wrong one of several values: %1."}}},
         {.code = "outdated-table",
          .meaning = "The steps of a mapping table were written by an earlier version, or "
                     "for other settings.",
          .remedy = "Choose **Update the table** in Problems.",
-         .texts = {{"added-segments",
-                    "joins from an earlier version add their segment to messages that lack it: "
-                    "%1. Update the table."},
-                   {"columns",
+         .texts = {{"columns",
                     "the header or the Column names have changed since the steps of the "
                     "table were written. Update the table."},
-                   {"joined-values",
-                    "rows from version 1.2 can join several values into one, such as two "
-                    "identifiers, without a warning: %1. Update the table."},
-                   {"letter-case",
-                    "Upper case and Lower case from an earlier version can damage HL7 "
-                    "formatting, without a warning: %1. Update the table."},
-                   {"lost-values",
-                    "rows from version 1.1 can drop repetitions, components, rows or "
-                    "digits, or fail to convert a value, without a warning: %1. Update the "
-                    "table."},
                    {"missed-segments",
                     "a loop changes these segments only inside one kind of group, and leaves the "
                     "others unchanged, without a warning: %1. Update the table."},
                    {"order", "the steps after \"%1\" may have no effect. Update the table."},
                    {"other-items",
                     "a loop reads these segments from the whole file, and so can give a claim "
-                    "the values of another: %1. Update the table."}}},
+                    "the values of another: %1. Update the table."},
+                   {"rows",
+                    "the rows are from an earlier version, and may send a value that they could "
+                    "not choose or convert. Update the table."}}},
         {.code = "overwritten-variable",
          .meaning = "A Mapper replaces the value of an earlier one before anything has read it.",
          .remedy = "Give one of the variables another name.",

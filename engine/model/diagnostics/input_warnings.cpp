@@ -145,14 +145,14 @@ std::vector<DiagnosticType> inputWarnings()
          .level = DiagnosticLevel::Fail,
          .choice = LevelChoice::Any,
          .confidentialLabel = "Code",
-         .meaning = "A row of a [mapping table](mapping.md) cannot convert a date or a number.",
-         .remedy = "Correct the value or the row's conversion.",
+         .meaning = "A row of a [mapping table](mapping.md) cannot convert a value.",
+         .remedy = "Correct the value, or say in the row what to do with it.",
          .texts = {{"", "%1"}, {"row", "%1: %2"}}},
         {.code = "unchanged-value",
          .category = DiagnosticCategory::Message,
          .choice = LevelChoice::Any,
          .confidentialLabel = "Code",
-         .meaning = "A row of a [mapping table](mapping.md) leaves a value as it is: a code is "
+         .meaning = "A row from an earlier version leaves a value as it is: a code is "
                     "not listed, a text is no Boolean, an expression has no result, or a date "
                     "needs no conversion.",
          .texts = {{"", "%1"}, {"row", "%1: %2"}}},
@@ -160,15 +160,15 @@ std::vector<DiagnosticType> inputWarnings()
          .category = DiagnosticCategory::Message,
          .level = DiagnosticLevel::Fail,
          .choice = LevelChoice::Any,
-         .meaning = "A row of a [mapping table](mapping.md) takes the first of several CSV rows, "
-                    "segments or identifiers, and they differ.",
+         .meaning = "A row of a [mapping table](mapping.md) has room for one value, but has found "
+                    "several that differ, or several parts.",
          .remedy = "Choose the first, all or the matching value in the row, add a loop, or take "
                    "one message for each CSV row.",
          .texts = {{"", "%1"}, {"row", "%1: %2"}}},
         {.code = "extra-values",
          .category = DiagnosticCategory::Message,
          .choice = LevelChoice::Any,
-         .meaning = "A row of a [mapping table](mapping.md) has found several values where it "
+         .meaning = "A row from an earlier version has found several values where it "
                     "expects one, such as two names or phone numbers. It takes the first, or all.",
          .texts = {{"", "%1"}, {"row", "%1: %2"}}},
         {.code = "flattened-value",

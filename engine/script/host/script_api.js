@@ -144,6 +144,9 @@ const __steps = Object.freeze({
     },
     next: native.nextStep,
     // For the functions of a mapping table, which are saved with the channel.
+    report: (code, row, text, value) => tableChecks().report(code, row, text, value),
+    watchRows: (mapping, root, sourceMap) => tableChecks().watchRows(mapping, root, sourceMap),
+    // For those of versions up to 1.6.
     warn: (text, code, value) => tableChecks().warn(text, value),
     watchTable: (mapping, root, sourceMap) => tableChecks().watch(mapping, root, sourceMap),
     // Creates the missing parents on the path `keys`: elements in XML, otherwise arrays and

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Decides which findings of a mapping table are damage. The table's functions are saved with its
-// channel, in the version that wrote them (authoring/mapping/functions.js), so this goes by the
-// sentences and members that all versions have. Loaded on first use by script_api.js.
+// What the functions of a mapping table (authoring/mapping/functions.js) do only in Millrace. They
+// are saved with their channel. Those of versions up to 1.6 only warn, so this also decides which
+// of their findings are damage, by their sentences. Loaded on first use by script_api.js.
 (function(kit) {
 'use strict';
 
@@ -265,11 +265,8 @@ function watchHeader(mapping, root) {
     };
 }
 
-// Runs before the rows of a table. `mapping` is its object Mapping, and `root` the inbound message.
-function watch(mapping, root, sourceMap) {
-    if (!mapping.warn)
-        return;
-    watchWarnings(mapping, root);
+// Runs before the rows of a table. `mapping` has its functions, and `root` is the inbound message.
+function watchRows(mapping, root, sourceMap) {
     if (mapping.inbound?.hasHeader) {
         watchHeader(mapping, root);
     } else if (mapping.inbound?.hasHeader === false) {
@@ -280,5 +277,13 @@ function watch(mapping, root, sourceMap) {
     }
 }
 
-return {warn, watch};
+// Likewise, for the functions of versions up to 1.6.
+function watch(mapping, root, sourceMap) {
+    if (!mapping.warn)
+        return;
+    watchWarnings(mapping, root);
+    watchRows(mapping, root, sourceMap);
+}
+
+return {report, warn, watch, watchRows};
 })

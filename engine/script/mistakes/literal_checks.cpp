@@ -126,8 +126,9 @@ void checkTemplateSyntax(CheckedScript &script, const Node &literal)
     for (int terms = 0; terms < maxTerms && text->parent().is(Kind::Binary, "+"); ++terms)
         text = &text->parent();
     const Node &user = text->parent();
-    // A mapping table names its rows like this: Mapping.row = '${mrn}'.
-    if (user.is(Kind::Assignment) && user[0][0].is(Kind::Name, "Mapping"))
+    // A mapping table names its rows like this: MappingTable.row = '${mrn}'.
+    if (user.is(Kind::Assignment)
+        && (user[0][0].is(Kind::Name, "MappingTable") || user[0][0].is(Kind::Name, "Mapping")))
         return;
 
     const bool isArgument = user.is(Kind::Call)

@@ -5,7 +5,8 @@
 /// Two opposite oracles of generated mappings. This drags fields of one sample, takes each default
 /// answer, and remembers only what was dragged. It never looks at a row. Unless the engine
 /// complains, every value that an input has under a dragged field must be somewhere in the output,
-/// and no single value of the output may have two of them, except for the lines of one text.
+/// except for a further name. Unless it refuses the message, no single value of the output may have
+/// two of them, except for the lines of one text.
 
 #include "engine/authoring/mapping/csv_rows.h"
 #include "engine/authoring/mapping/drop_planner.h"
@@ -34,6 +35,7 @@ public:
         QStringList expected; ///< The values under dragged fields, after their conversion.
         QStringList fields = {}; ///< For each of those, what was dragged.
         QStringList texts = {}; ///< For each of those, a name that the lines of one text share.
+        QStringList furtherNames = {}; ///< Those in a later repetition of NK1-2.
     };
 
     explicit DraggedMapping(int seed) : m_random(quint32(seed))
@@ -71,25 +73,27 @@ public:
             complaints += outcome.complaints;
             combined += combinedFields(input, outcome.encoded);
         }
-        const auto lost = std::ranges::find_if(
-            input.expected, [&output](const QString &value) { return !output.contains(value); });
+        const auto lost = std::ranges::find_if(input.expected, [&](const QString &value) {
+            return !output.contains(value) && !input.furtherNames.contains(value);
+        });
         QString problem;
         if (complaints.isEmpty() && lost != input.expected.end())
             problem = u"%1 is lost without a word"_s.arg(*lost);
-        if (complaints.size() < combined.size())
-            problem = u"Values of %1 are combined without a word"_s.arg(
-                combined.values().join(u' '));
+        const bool isRefused = std::ranges::any_of(outcomes,
+                                                   &TransformerRunner::Outcome::isRefused);
+        if (!combined.isEmpty() && !isRefused)
+            problem = u"Values of %1 are combined and sent"_s.arg(combined.values().join(u' '));
         // In place, a value that a row has left out is still in its own field.
         const bool hadSeveral = !combined.isEmpty() || lost != input.expected.end()
             || (isInPlace() && QStringList(input.fields).removeDuplicates() > 0);
         complaints.removeIf([&](const QString &text) {
-            static const QRegularExpression several(uR"( has (\d+ values|several parts))"_s);
+            static const QRegularExpression several(
+                uR"( has (\d+ values|several (parts|items)))"_s);
             static const QRegularExpression delimiter(uR"([&^]|\\[ST]\\)"_s);
             // An empty part is a part too, as in "^v1v".
             const bool showsParts = m_outbound.singleValues(output).join(u' ').contains(delimiter);
             return (showsParts && text.contains(u"several parts"))
-                || (hadSeveral && text.contains(several))
-                || (input.variation == Variation::Fewer && text.endsWith(u"later one was taken."));
+                || (hadSeveral && text.contains(several));
         });
         // Several values cannot be converted to one number, and further parts are no date or code.
         const bool mayComplain = input.variation == Variation::MoreRows
@@ -366,9 +370,15 @@ private:
             node.text = newValue(key, input);
         for (const Shape &part : shape.children) {
             const int count = countOf(part, input.variation);
+            bool hasName = false;
             for (int item = 0; item < count; ++item) {
-                fill(*node.append({part.name, part.repeats || count > 1 ? 0 : PathPart::single}),
-                     part, key + part.name + u'/', input);
+                const qsizetype known = input.expected.size();
+                const NodePointer added = node.append(
+                    {part.name, part.repeats || count > 1 ? 0 : PathPart::single});
+                fill(*added, part, key + part.name + u'/', input);
+                if (hasName)
+                    input.furtherNames += input.expected.mid(known);
+                hasName |= part.name == u"NK1.2" && !added->isBlank();
             }
         }
     }

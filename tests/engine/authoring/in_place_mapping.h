@@ -25,9 +25,7 @@ using Values = QMap<QString, QString>;
 class InPlaceMapping
 {
 public:
-    enum class Version { Current, Third };
-
-    InPlaceMapping(int seed, Version version) : m_random(quint32(seed))
+    explicit InPlaceMapping(int seed) : m_random(quint32(seed))
     {
         m_type = any({u"HL7V2"_s, u"HL7V2"_s, u"XML"_s, u"JSON"_s}).toLatin1();
         transformer = newTransformer(m_type, m_type);
@@ -37,8 +35,8 @@ public:
             m_expected << valuesOf(inputs.last());
         }
         for (int count = 1 + below(5); count > 0; --count)
-            addRow(version);
-        for (int count = version == Version::Current ? 1 + below(3) : 0; count > 0; --count) {
+            addRow();
+        for (int count = 1 + below(3); count > 0; --count) {
             if (below(2) == 0)
                 addRemoval(anyList());
             else
@@ -248,7 +246,7 @@ private:
         return values.keys(code).filter(codes).replaceInStrings(codes, uR"(\1)"_s);
     }
 
-    void addRow(Version version)
+    void addRow()
     {
         const List list = anyList();
         if (below(4) == 0)
@@ -262,14 +260,14 @@ private:
                        {{Source::Kind::Field,
                          read,
                          {},
-                         Source::Pick::MatchOrNone,
-                         qualifierFor(read, pathOf(list.path, list.code), code)}}};
+                         Source::Pick::Usual,
+                         qualifierFor(read, pathOf(list.path, list.code), code),
+                         true}}};
         if (below(3) == 0) {
             sources << any(list.values);
             row.sources.push_back({Source::Kind::Field, pathOf(list.path, sources.last())});
         }
         row.conversions = {{.kind = Conversion::Kind::Expression, .expression = u"value + 'x'"_s}};
-        row.hasUnconfirmedTarget = version == Version::Third;
         table.rows.push_back({row});
         if (below(3) == 0)
             moveThroughLoop(list);

@@ -185,31 +185,49 @@ private:
     }
 
     // Of the fields of these messages, NTE-3 and OBX-5 are text, and only NTE-3 goes on in the next
-    // segment. Of any other HL7 field, the first counts.
+    // segment. NK1-2 is a name. Where several answers differ, the message is refused, and its
+    // stored output has the first.
     Nodes chosen(const Source &source, bool keepsRepetitions) const
     {
         const Path &path = source.field;
-        if (m_table.inbound.kind != Format::Kind::Hl7 || path.back().name == u"NTE.3"
+        if (m_table.inbound.kind == Format::Kind::Csv || path.back().name == u"NTE.3"
             || source.pick == Source::Pick::All)
             return findAll(path);
 
-        const auto isFilled = [](const NodePointer &node) { return node && !node->isBlank(); };
+        std::vector<Nodes> answers;
         const auto field = std::ranges::find_if(path, isField);
-        if (field->index == PathPart::current)
-            return findAll(path);
-        Nodes taken;
-        for (const NodePointer &segment : findAll({path.begin(), field})) {
-            const Nodes values = segment
-                ? Evaluator(m_table, *segment, {}).findAll({field, path.end()})
-                : Nodes();
-            const auto first = std::ranges::find_if(values, isFilled);
-            if (first == values.end())
-                continue;
-            if (field->name != u"OBX.5")
-                return keepsRepetitions ? values : Nodes{*first};
-            taken.insert(taken.end(), values.begin(), values.end());
+        if (m_table.inbound.kind != Format::Kind::Hl7 || field->index == PathPart::current) {
+            addAnswers(findAll(path), keepsRepetitions, answers);
+        } else {
+            for (const NodePointer &segment : findAll({path.begin(), field})) {
+                if (!segment)
+                    continue;
+                const Evaluator inSegment(m_table, *segment, {});
+                Nodes values = inSegment.findAll({field, path.end()});
+                const Nodes repetitions = inSegment.findAll({field, field + 1});
+                if (field->name == u"NK1.2" && !keepsRepetitions
+                    && std::ranges::any_of(values, isFilled)) {
+                    const auto first = std::ranges::find_if(repetitions, isFilled);
+                    answers.push_back({values.at(size_t(first - repetitions.begin()))});
+                } else {
+                    addAnswers(values, keepsRepetitions || field->name == u"OBX.5", answers);
+                }
+            }
         }
-        return taken;
+        return answers.empty() ? Nodes() : answers.front();
+    }
+
+    static bool isFilled(const NodePointer &node) { return node && !node->isBlank(); }
+
+    static void addAnswers(const Nodes &values, bool belongTogether, std::vector<Nodes> &answers)
+    {
+        for (const NodePointer &value : values) {
+            if (!isFilled(value))
+                continue;
+            answers.push_back(belongTogether ? values : Nodes{value});
+            if (belongTogether)
+                return;
+        }
     }
 
     static bool isField(const PathPart &part) { return part.name.count(u'.') == 1; }
@@ -505,17 +523,9 @@ private:
                 return false;
             const Loop reading{loop.source};
             m_passes.push_back({&reading, item, nullptr, 0});
-            const auto &[subject, test, values, quantifier, where, meaning] = *loop.condition;
-            if (quantifier != Quantifier::First) {
-                const bool isChosen = holds(loop.condition);
-                m_passes.pop_back();
-                return !isChosen;
-            }
-            const bool isListed = values.contains(values == QStringList(QString())
-                                                      ? repetitionsOf(subject).join(u""_s)
-                                                      : textOf(subject));
+            const bool isChosen = holds(loop.condition);
             m_passes.pop_back();
-            return isListed == (test == Condition::Test::NoneOf);
+            return !isChosen;
         });
         int number = 0;
         for (const NodePointer &item : items) {

@@ -4,6 +4,7 @@
 #include "engine/authoring/mapping/steps.h"
 #include "engine/channel/filter_transformer.h"
 #include "engine/model/config/script_elements.h"
+#include "engine/model/diagnostics/diagnostic_table.h"
 #include "engine/script/portability/script_portability.h"
 #include "engine/script/step_generator.h"
 #include "tests/engine/script/script_fixture.h"
@@ -33,6 +34,7 @@ public:
     {
         QString encoded; ///< Null if the message has failed.
         QStringList complaints; ///< The error, or else the warnings.
+        bool isRefused = false; ///< One of those keeps the message from being sent.
     };
 
     std::vector<Outcome> outcomes(const PropertyTree &transformer, const QStringList &inputs)
@@ -61,7 +63,7 @@ public:
     QStringList run(const PropertyTree &transformer, const QStringList &inputs)
     {
         QStringList outputs;
-        for (const auto &[encoded, complaints] : outcomes(transformer, inputs))
+        for (const auto &[encoded, complaints, isRefused] : outcomes(transformer, inputs))
             outputs << (complaints.isEmpty() ? encoded : complaints.join(u'\n'));
         return outputs;
     }
@@ -96,7 +98,11 @@ private:
         if (transformer.run(message, context, {}, timings) != FilterTransformer::Verdict::Accepted)
             return {{}, {message.processingError}};
         const QByteArray &data = message.encoded->data;
-        return {data.isEmpty() ? u""_s : QString::fromUtf8(data), textsOf(message.warnings)};
+        const bool isRefused = std::ranges::any_of(message.warnings, [](const Diagnostic &warning) {
+            return warning.type().level == DiagnosticLevel::Fail;
+        });
+        return {data.isEmpty() ? u""_s : QString::fromUtf8(data), textsOf(message.warnings),
+                isRefused};
     }
 
     ScriptFixture m_scripts;

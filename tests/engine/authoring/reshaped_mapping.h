@@ -190,7 +190,22 @@ private:
     QString textOf(const Message &message) const
     {
         QString text;
-        for (const Segment &segment : message.segments) {
+        QStringList names;
+        QHash<QString, QStringList> latest;
+        for (Segment segment : message.segments) {
+            names << segment.name;
+            latest[segment.name] = segment.fields;
+            const auto finish = [&segment](qsizetype count, const QString &control) {
+                segment.fields[1] = QString::number(count);
+                segment.fields[2] = control;
+            };
+            if (segment.name == u"SE")
+                finish(names.size() - names.lastIndexOf(u"ST"), latest[u"ST"_s][2]);
+            else if (segment.name == u"GE")
+                finish(names.count(u"ST"_s), latest[u"GS"_s][6]);
+            else if (segment.name == u"IEA")
+                finish(1, u"000000001"_s);
+
             if (segment.name == u"MSH")
                 text += u"MSH|^~\\&|A\r"_s;
             else if (segment.name == u"ISA")
@@ -352,8 +367,7 @@ private:
                     .front();
             table = choice.table;
             auto &added = std::get<Assignment>(rowAt(table, choice.row)->content);
-            added.sources.front().pick = below(2) == 0 ? Source::Pick::First
-                                                       : Source::Pick::Unchosen;
+            added.sources.front().pick = below(2) == 0 ? Source::Pick::First : Source::Pick::Usual;
             m_labels << rowText(added, table);
             for (Message &message : m_messages) {
                 for (const Segment &own : std::as_const(message.segments))

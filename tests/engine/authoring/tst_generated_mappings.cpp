@@ -251,6 +251,9 @@ private:
         if (conversion.kind == Conversion::Kind::Default
             || (conversion.kind == Conversion::Kind::Codes && oneIn(2)))
             conversion.fallback = newText();
+        else
+            conversion.keepsOthers = conversion.kind == Conversion::Kind::Date
+                || conversion.kind == Conversion::Kind::Codes;
         return conversion;
     }
 
@@ -381,7 +384,8 @@ struct Fault
 // Writes a folder with channel.xml, the inputs in messages/ and the source's Encoded content for
 // each in encoded/. The channel has a Channel Reader, and the default properties of its data types.
 void writeChannel(const QString &kind, int seed, const PropertyTree &mapping,
-                  const QStringList &inputs, const QStringList &outputs)
+                  const QStringList &inputs,
+                  const std::vector<TransformerRunner::Outcome> &outcomes)
 {
     const QString title = u"%1_%2"_s.arg(kind).arg(seed);
     if (!qEnvironmentVariableIsSet("MILLRACE_MAPPINGS_FOLDER"))
@@ -433,7 +437,9 @@ void writeChannel(const QString &kind, int seed, const PropertyTree &mapping,
     write(u"channel.xml"_s, writeProperties(channel));
     for (qsizetype at = 0; at < inputs.size(); ++at) {
         write(u"messages/%1.txt"_s.arg(at + 1), inputs[at].toUtf8());
-        write(u"encoded/%1.txt"_s.arg(at + 1), outputs[at].toUtf8());
+        // OIE has no levels, so there a refused message fails in the transformer.
+        const TransformerRunner::Outcome &outcome = outcomes[size_t(at)];
+        write(u"encoded/%1.txt"_s.arg(at + 1), outcome.isRefused ? "" : outcome.encoded.toUtf8());
     }
 }
 
@@ -462,11 +468,11 @@ QString problemOf(int seed, const Fault &fault = {})
     for (const NodePointer &input : mapping.inputs)
         inputs << mapping.inbound.write(*input);
     QStringList outputs;
-    for (const auto &[encoded, complaints] :
-         TransformerRunner().outcomes(mapping.transformer, inputs))
-        outputs << (encoded.isNull() ? complaints.join(u'\n') : encoded);
+    const auto outcomes = TransformerRunner().outcomes(mapping.transformer, inputs);
+    for (const TransformerRunner::Outcome &outcome : outcomes)
+        outputs << (outcome.encoded.isNull() ? outcome.complaints.join(u'\n') : outcome.encoded);
     if (fault.right.isEmpty())
-        writeChannel(u"mapping"_s, seed, mapping.transformer, inputs, outputs);
+        writeChannel(u"mapping"_s, seed, mapping.transformer, inputs, outcomes);
     for (qsizetype at = 0; at < inputs.size(); ++at) {
         Evaluator evaluator(mapping.table, *mapping.inputs[size_t(at)], mapping.outboundTemplate);
         const QString expected = mapping.outbound.normalized(
@@ -494,25 +500,25 @@ QString lossOf(int seed)
         inputs += input.messages;
     const auto all = TransformerRunner().outcomes(mapping.transformer, inputs);
 
-    QStringList outputs;
+    auto first = all.begin();
     for (const DraggedMapping::Input &input : mapping.inputs) {
-        const auto first = all.begin() + outputs.size();
         const std::vector<TransformerRunner::Outcome> outcomes(first,
                                                                first + input.messages.size());
         if (const QString problem = mapping.problemOf(input, outcomes); !problem.isEmpty())
             return problem + u'\n'
                 + QString::fromUtf8(writeProperties(withRowTexts(mapping.transformer)));
-        for (const TransformerRunner::Outcome &outcome : outcomes)
-            outputs << outcome.encoded;
+        first += input.messages.size();
     }
-    writeChannel(u"dragged"_s, seed, mapping.transformer, inputs, outputs);
+    writeChannel(u"dragged"_s, seed, mapping.transformer, inputs, all);
     return {};
 }
 
 // Likewise, by the oracle that knows only which values may change in place.
-QString damageOf(int seed, InPlaceMapping::Version version)
+QString damageOf(int seed, const Fault &fault = {})
 {
-    const InPlaceMapping mapping(seed, version);
+    InPlaceMapping mapping(seed);
+    if (!fault.right.isEmpty())
+        fault.plantIn(mapping.transformer);
     const auto outcomes = TransformerRunner().outcomes(mapping.transformer, mapping.inputs);
     QStringList problems;
     QStringList complaints = TransformerRunner::portabilityWarnings(mapping.transformer);
@@ -523,10 +529,11 @@ QString damageOf(int seed, InPlaceMapping::Version version)
         complaints += outcome.complaints;
         outputs << outcome.encoded;
     }
-    if (readTable(mapping.transformer) != mapping.table)
-        problems << u"The steps are not read back"_s;
-    if (version == InPlaceMapping::Version::Current)
-        writeChannel(u"in_place"_s, seed, mapping.transformer, mapping.inputs, outputs);
+    if (fault.right.isEmpty()) {
+        if (readTable(mapping.transformer) != mapping.table)
+            problems << u"The steps are not read back"_s;
+        writeChannel(u"in_place"_s, seed, mapping.transformer, mapping.inputs, outcomes);
+    }
 
     problems.removeAll(QString());
     return (problems + complaints).join(u'\n');
@@ -543,12 +550,13 @@ QString wrongSegmentOf(int seed, const Fault &fault = {})
 
     QStringList problems = TransformerRunner::portabilityWarnings(mapping.transformer);
     QStringList outputs;
-    for (const auto &outcome : TransformerRunner().outcomes(mapping.transformer, mapping.inputs)) {
+    const auto outcomes = TransformerRunner().outcomes(mapping.transformer, mapping.inputs);
+    for (const auto &outcome : outcomes) {
         problems << mapping.problemOf(outputs.size(), outcome);
         outputs << outcome.encoded;
     }
     if (fault.right.isEmpty())
-        writeChannel(u"reshaped"_s, seed, mapping.transformer, mapping.inputs, outputs);
+        writeChannel(u"reshaped"_s, seed, mapping.transformer, mapping.inputs, outcomes);
     problems.removeAll(QString());
     return problems.value(0);
 }
@@ -570,10 +578,13 @@ void makeChoices(std::vector<Row> &rows, const Table &table, const QStringList &
         Source &source = assignment->sources.front();
         if (!takesPick(source, *assignment, table))
             continue;
-        source.pick = std::array{First, Match, MatchOrNone}[random.bounded(3u)];
-        if (source.pick != First)
-            source.qualifier = qualifierFor(source.field, source.field,
-                                            values.value(random.bounded(values.size() + 1)));
+        source.pick = std::array{First, All, Only, Usual}[random.bounded(4u)];
+        if (random.bounded(2) == 0) {
+            source.where = qualifierFor(source.field, source.field,
+                                        values.value(random.bounded(values.size() + 1)));
+            source.where->test = ConditionTest(random.bounded(int(ConditionTest::Matches)));
+            source.where->letterCase = LetterCase(random.bounded(2));
+        }
     }
 }
 
@@ -616,8 +627,7 @@ private Q_SLOTS:
         const int asked = qEnvironmentVariableIntValue("MILLRACE_MAPPINGS");
         int failures = 0;
         for (int seed = first; seed < first + (asked > 0 ? asked : 16); ++seed) {
-            if (const QString problem = damageOf(seed, InPlaceMapping::Version::Current);
-                !problem.isEmpty()) {
+            if (const QString problem = damageOf(seed); !problem.isEmpty()) {
                 qWarning("Seed %d: %s", seed, qPrintable(problem));
                 ++failures;
             }
@@ -663,15 +673,13 @@ private Q_SLOTS:
         QCOMPARE(wrongSegmentOf(seed), QString());
     }
 
-    void catchesRowsOfVersion3()
+    void catchesAChangeOfOtherItems()
     {
-        const int count = std::max(qEnvironmentVariableIntValue("MILLRACE_MAPPINGS"), 4);
-        int caught = 0;
-        for (int seed = 0; seed < count; ++seed)
-            caught +=
-                damageOf(seed, InPlaceMapping::Version::Third).contains(u"Outside the targets");
-        qInfo("%d of %d tables change a value outside their targets", caught, count);
-        QVERIFY(caught > 0);
+        const Fault fault{"return MappingTable.condition.holds(part, rule);", "return true;"};
+        int seed = 0;
+        while (seed < 20 && !damageOf(seed, fault).contains(u"Outside the targets"))
+            ++seed;
+        QVERIFY(seed < 20);
     }
 
     // The oracle for the output of these is OIE.
@@ -689,10 +697,8 @@ private Q_SLOTS:
             QStringList inputs;
             for (const DraggedMapping::Input &input : mapping.inputs)
                 inputs += input.messages;
-            QStringList outputs;
-            for (const auto &outcome : TransformerRunner().outcomes(mapping.transformer, inputs))
-                outputs << outcome.encoded;
-            writeChannel(u"chosen"_s, seed, mapping.transformer, inputs, outputs);
+            writeChannel(u"chosen"_s, seed, mapping.transformer, inputs,
+                         TransformerRunner().outcomes(mapping.transformer, inputs));
         }
     }
 
@@ -711,7 +717,8 @@ private Q_SLOTS:
             "var scope = scopeOf(node.parent(), name), found");
         row("a new segment splits a group", "at = itemAt(last).to", "at = last + 1");
         row("the header row becomes an item", "n = skipped(node)", "n = 0", 12);
-        row("the value for other codes is ignored", "? first : other", "? first : code", 10);
+        row("the value for other codes is ignored", "? repetition : otherwise",
+            "? repetition : repetition", 10);
     }
 
     void catchesPlantedFaults()

@@ -14,88 +14,17 @@
 #include "engine/authoring/mapping/several_values.h"
 #include "engine/authoring/mapping/table_problems.h"
 #include "engine/datatype/delimited/delimited_batch.h"
-#include "tests/engine/authoring/mapping_fixture.h"
+#include "tests/engine/authoring/table_fixture.h"
 #include "tests/support/test_main.h"
-
-#include <QCryptographicHash>
 
 namespace tst_mapping_table {
 
 using namespace millrace;
 using namespace millrace::test;
+using namespace millrace::test::rows;
 using namespace millrace::authoring::mapping;
 
-const QString header = u"MSH|^~\\&|A\r"_s;
-
-// Reads a path such as "OBR[0]/OBX[*]/OBX.5".
-Path path(const char *text)
-{
-    Path parts;
-    for (const QString &part : QString::fromUtf8(text).split(u'/', Qt::SkipEmptyParts)) {
-        const QString index = part.section(u'[', 1);
-        parts.push_back({part.section(u'[', 0, 0),
-                         index.isEmpty()      ? PathPart::single
-                             : index == u"*]" ? PathPart::current
-                                              : index.chopped(1).toInt()});
-    }
-    return parts;
-}
-
-Assignment copy(const char *from, const char *to)
-{
-    return {path(to), {{Source::Kind::Field, path(from)}}};
-}
-
-Assignment picking(Source::Pick pick, Assignment assignment)
-{
-    assignment.sources.front().pick = pick;
-    return assignment;
-}
-
-Assignment where(const char *key, const QString &value, Assignment assignment)
-{
-    Source &source = assignment.sources.front();
-    source.pick = Source::Pick::Match;
-    source.qualifier = qualifierFor(source.field, path(key), value);
-    return assignment;
-}
-
-Assignment constant(const QString &text, const char *to)
-{
-    return {path(to), {{Source::Kind::Constant, {}, text}}};
-}
-
-PropertyTree oieStep(const QByteArray &type,
-                     std::initializer_list<std::pair<const char *, const char *>> properties)
-{
-    PropertyTree step{"com.mirth.connect." + type, {{"version", "3.12.0"}}, {}, {}};
-    for (const auto &[name, value] : properties)
-        step.set(name, value);
-    return step;
-}
-
-PropertyTree builder(const char *target, const char *mapping)
-{
-    return oieStep("plugins.messagebuilder.MessageBuilderStep",
-                   {{"sequenceNumber", "7"}, {"messageSegment", target}, {"mapping", mapping}});
-}
-
-PropertyTree script(const char *text)
-{
-    return oieStep("plugins.javascriptstep.JavaScriptStep", {{"script", text}});
-}
-
-// The checksum makes the functions of any version those of the table.
-PropertyTree functionsOfVersion1(const QByteArray &functions)
-{
-    const QByteArray checksum =
-        QCryptographicHash::hash(functions, QCryptographicHash::Sha256).toHex().left(8);
-    return script(QByteArray("// Functions for the steps of the mapping table. Checksum: "
-                             + checksum + '\n' + functions)
-                      .constData());
-}
-
-class TestMappingTable : public QObject
+class TestMappingTable : public QObject, TableFixture
 {
     Q_OBJECT
 
@@ -117,12 +46,17 @@ private Q_SLOTS:
                        "OBX|2|NM|WBC||6|10\\S\\9/L|||||F\r"_s);
         QCOMPARE(run(u"mrn,test,value,units\n"_s), header + u"PID|1\r"_s);
         QVERIFY(run(u"mrn,code,value,units\n7,a,b,c\n"_s).contains(u"no column \"test\""));
-        QCOMPARE(steps()[2].find("properties/children")->children[2].value("script"),
-                 "Mapping.row = 'OBX-5';\n"
-                 "var mappedValue = Mapping.inbound.read(inItem1, ['value']);\n"
-                 "Mapping.outbound.write(outItem1, ['OBX.5'], mappedValue);");
+        QCOMPARE(steps()[2]
+                     .find("properties/children")
+                     ->children[2]
+                     .string("script")
+                     .section(u"\n/*"_s, 0, 0)
+                     .toUtf8(),
+                 "MappingTable.row = 'OBX-5';\n"
+                 "var mappedValue = MappingTable.inbound.read(inItem1, ['value']);\n"
+                 "MappingTable.outbound.write(outItem1, ['OBX.5'], mappedValue);");
         QCOMPARE(run(u"mrn,test,value,units\n7,a,b,c\n8,a,b,c\n"_s),
-                 u"PID-2: The rows have different values, and only the first was read."_s);
+                 u"PID-2: The rows have different values."_s);
     }
 
     void mapsOrdersToABundle()
@@ -140,8 +74,7 @@ private Q_SLOTS:
                        "ORC||b\rOBR|2\rOBX|||||2\rNTE|||m~n\rNTE|||o\r"_s),
                  uR"({"entry":[{"type":"Observation","value":1.50,"order":"a","id":"p&q"},)"
                  R"({"type":"Observation","note":"m\nn\no","value":2,"order":"b","id":"p&q"}]})"_s);
-        QCOMPARE(run(header + u"OBR|1\rOBX|||||<2\r"_s),
-                 u"value: A value is not one number, and was not converted."_s);
+        QCOMPARE(run(header + u"OBR|1\rOBX|||||<2\r"_s), u"value: A value is not one number."_s);
         const QString error = run(header + u"PID|1\rPID|2\rOBR|\rOBX|\r"_s);
         QVERIFY2(error.contains(u"id: The steps expect one PID")
                      && error.contains(u"'For each OBR'") && !error.contains(u"Mapping"),
@@ -171,7 +104,7 @@ private Q_SLOTS:
         row("XML", u"<r xmlns:i='u'><a i:type='1' type='x'/><a i:type='2'/><b><c/></b></r>"_s,
             "a/@xsi:type", uR"(1\n2)"_s, u"1~2"_s);
         row("EDI/X12", u"HI*a:b~HI*c~"_s, "HI/HI.01", uR"(a:b\nc)"_s, u"a:b~c"_s);
-        row("HL7V2", header + uR"(NTE|\H\a\N\~\E\)"_s, "NTE/NTE.1", uR"(\\H\\a\\N\\\n\\)"_s,
+        row("HL7V2", header + uR"(NTE|\H\a\N\~\E\)"_s, "NTE/NTE.1", uR"(a\n\\)"_s,
             uR"(\H\a\N\~\E\)"_s);
     }
 
@@ -188,112 +121,6 @@ private Q_SLOTS:
         start(type.constData(), "HL7V2", header);
         table.rows = {{picking(Source::Pick::All, copy(source.constData(), "NTE/NTE.1"))}};
         QCOMPARE(run(input), header + u"NTE|%1\r"_s.arg(field));
-    }
-
-    void neverJoinsValuesSilently()
-    {
-        using enum Source::Pick;
-        const auto read = [this](const char *source, const char *segments,
-                                 Source::Pick pick = Unchosen, const char *key = nullptr) {
-            start("HL7V2", "DELIMITED", u"-"_s);
-            Assignment row = picking(pick, copy(source, "row/column1"));
-            if (key)
-                row.sources[0].qualifier = qualifierFor(path(source), path(key), u"MR"_s);
-            table.rows = {{row}};
-            return outcome(header + QLatin1String(segments))
-                .remove(u"column1: "_s)
-                .remove(u'"')
-                .toUtf8();
-        };
-        const char id[] = "PID/PID.3/PID.3.1";
-        const char type[] = "PID/PID.3/PID.3.5";
-        const char two[] = "PID|||~9^^^^SS~1^^^^MR";
-        QCOMPARE(read(id, two),
-                 "9 ! PID-3.1 has 2 values; the first was taken. The identifiers differ.");
-        QCOMPARE(read(id, two, First), "9");
-        QCOMPARE(read(id, two, All), "9\n1");
-        QCOMPARE(read(id, two, Match, type), "1");
-        QCOMPARE(read(id, "PID|||9", Match, type),
-                 " ! PID-3.1 has no value that meets the condition.");
-        QCOMPARE(read(id, "PID|||9", MatchOrNone, type), "");
-        QCOMPARE(read(id, "PID|", Match, type), "");
-        QCOMPARE(read(id, "PID|||1^^^^MR~2^^^^MR", Match, type),
-                 "1 ! PID-3.1 has 2 values that meet the condition; the first was taken. "
-                 "The identifiers differ.");
-        QCOMPARE(read(id, "PID|||~1~\"\""), "1");
-        QCOMPARE(read(id, "PID|||^^^^MR~9"),
-                 "9 ! PID-3.1 is empty in the first item; a later one was taken.");
-        QCOMPARE(read(id, "PID|||^^^^MR~9", First), "");
-        QCOMPARE(read("PID/PID.5", "PID|||||a^b"),
-                 "a^b ! PID-5 has several parts, which became one value.");
-        QCOMPARE(read("ZPI/ZPI.1", "ZPI|a~b"), "a\nb ! ZPI-1 has 2 values; all were taken.");
-
-        const char result[] = "OBX/OBX.5";
-        QCOMPARE(read(result, "OBX||ST|||a^b~c"), "a^b\nc");
-        QCOMPARE(read("OBX/OBX.5/OBX.5.1", "OBX||TX|||a\rOBX||TX\rOBX||FT|||b~c"), "a\n\nb\nc");
-        QCOMPARE(read(result, "OBX||ST|||a\rOBX||TX|||b"),
-                 "a\nb ! OBX-5 has 2 values; all were taken.");
-        QCOMPARE(read(result, "OBX||NM|||1~2"), "1 ! OBX-5 has 2 values; the first was taken.");
-        QCOMPARE(read(result, "OBX||NM|A||1\rOBX||TX|MR^x||a~b", Match, "OBX/OBX.3"), "a\nb");
-
-        start("HL7V2", "HL7V2");
-        Assignment whole = copy("PID/PID.3", "PID/PID.2");
-        whole.copy = Assignment::Copy::Whole;
-        table.rows = {{whole}, {copy(id, "PID/PID.4/PID.4.1")}, {copy(id, "ZPI/ZPI.1")}};
-        QCOMPARE(
-            outcome(header + u"PID|||a^b~c"_s),
-            header
-                + u"PID||a^b|a^b~c|a~c\rZPI|a~c ! PID-2: PID-3 has 2 values; the first was taken. "
-                  "The identifiers differ."_s);
-
-        start("JSON", "JSON", u"{}"_s);
-        Assignment row = picking(Match, copy("id/value", "v"));
-        row.sources[0].qualifier = qualifierFor(path("id/value"), path("id/type/code"), u"MR"_s);
-        table.rows = {{row}};
-        QCOMPARE(run(uR"({"id":[{"value":9},{"value":1,"type":[{"code":"X"},{"code":"MR"}]}]})"_s),
-                 uR"({"v":"1"})"_s);
-        table.rows = {{copy("allergy", "v")}};
-        QVERIFY(run(uR"([{"mrn":"1"},{"allergy":"a"}])"_s).endsWith(u"a later one was taken."));
-    }
-
-    void reportsAChangeOfCaseWithOldFunctions()
-    {
-        start("HL7V2", "HL7V2", header);
-        Assignment upper = copy("PID/PID.8", "PID/PID.8");
-        upper.conversions = {Conversion{Conversion::Kind::UpperCase}};
-        table.rows = {{upper}};
-        need(writeTable(transformer, table));
-        QVERIFY(checkTables(inChannel()).empty());
-
-        steps().front() = functionsOfVersion1("var Mapping = {};");
-        QVERIFY(checkTables(inChannel()).at(0).text().contains(u"damage HL7 formatting"));
-        need(updateTable(transformer, {}));
-        QVERIFY(checkTables(inChannel()).empty());
-    }
-
-    void updatesRowsOfVersion2OnlyOnRequest()
-    {
-        start("HL7V2", "JSON", u"{}"_s);
-        const auto oldRow = [](const QByteArray &target, const QByteArray &keys) {
-            return script(QByteArray("Mapping.row = '" + target
-                                     + "';\nvar mappedValue = Mapping.inbound.read(msg, [" + keys
-                                     + "]);\nMapping.outbound.write(tmp, ['" + target
-                                     + "'], mappedValue);")
-                              .constData());
-        };
-        steps() = {functionsOfVersion1("var Mapping = {};"),
-                   oldRow("id", "'PID', 'PID.3', 'PID.3.1'"), oldRow("sex", "'PID', 'PID.8'"),
-                   oldRow("note", "'NTE', 'NTE.3'")};
-        table = readTable(transformer);
-        drop(copy("PID/PID.7", "born"));
-        const QString input = header + u"PID|||1~9"_s;
-        QCOMPARE(run(input), uR"({"id":"1\n9"})"_s);
-        QVERIFY(checkTables(inChannel()).at(0).text().endsWith(u"warning: id. Update the table."));
-
-        need(updateTable(transformer, {}));
-        QVERIFY(checkTables(inChannel()).empty());
-        table = readTable(transformer);
-        QVERIFY(outcome(input).startsWith(uR"({"id":"1"} ! id:)"));
     }
 
     void changesMatchingItemsInPlace()
@@ -351,47 +178,6 @@ private Q_SLOTS:
                     .contains(u"<b>x2</b>"));
     }
 
-    void asksWhichItemARowOfVersion3Means()
-    {
-        const QString input = header + u"PID|||a^SS~b^MR"_s;
-        for (const MeantItem meant : {MeantItem::Matching, MeantItem::First}) {
-            start("HL7V2", "HL7V2");
-            steps() = {
-                functionsOfVersion1("var Mapping = {};"),
-                script("Mapping.row = 'PID-3.1';\n"
-                       "var mappedValue = Mapping.pick(msg, ['PID', 'PID.3', 'PID.3.1'], "
-                       "{take: 'match', up: 1, key: ['PID.3.2'], is: 'MR', name: 'PID-3.1', "
-                       "type: 'value', repeats: true, levels: 1});\n"
-                       "mappedValue = mappedValue.toUpperCase();\n"
-                       "Mapping.outbound.write(msg, ['PID', 'PID.3', 'PID.3.1'], mappedValue);")};
-            need(updateTable(transformer, {}));
-            table = readTable(transformer);
-            const QString unchanged = header + u"PID|||B^SS~b^MR"_s;
-            QCOMPARE(outcome(input), unchanged);
-
-            const Diagnostic problem = checkTables(inChannel()).at(0).diagnostic;
-            QVERIFY(problem.is("ambiguous-target/first"_code));
-            need(confirmTarget(transformer, problem, meant));
-            QVERIFY(checkTables(inChannel()).empty()
-                    && !confirmTarget(transformer, problem, meant));
-            table = readTable(transformer);
-            QCOMPARE(outcome(input),
-                     meant == MeantItem::First ? unchanged
-                                               : QString(header + u"PID|||a^SS~B^MR"_s));
-        }
-
-        Assignment inLoop = where("OBX/OBX.1", u"2"_s, copy("OBX[*]/OBX.2", "OBX[*]/OBX.2"));
-        inLoop.hasUnconfirmedTarget = true;
-        table.rows = {{Loop{path("OBX[*]")}, {{inLoop}}}};
-        const QString results = header + u"OBX|1|a\rOBX|2|b"_s;
-        QVERIFY(outcome(results).contains(u"OBX|1|\r"));
-        const Diagnostic problem = checkTables(inChannel()).at(0).diagnostic;
-        QVERIFY(problem.is("ambiguous-target/unmatched"_code));
-        need(confirmTarget(transformer, problem, MeantItem::Matching));
-        table = readTable(transformer);
-        QCOMPARE(outcome(results), results);
-    }
-
     void computesWithUnescapedText()
     {
         start("HL7V2", "HL7V2", header);
@@ -413,7 +199,7 @@ private Q_SLOTS:
     {
         start("HL7V2", "HL7V2", header);
         const QString expression =
-            u"Mapping.unescape(msg['PID']['PID.5']['PID.5.1'].toString()).toLowerCase() + '&'"_s;
+            u"MappingTable.unescape(msg['PID']['PID.5']['PID.5.1'].toString()).toLowerCase() + '&'"_s;
         table.rows = {{Assignment{copy("PID/PID.5", "PID/PID.3").target,
                                   {{Source::Kind::Expression, {}, expression}}}}};
         QCOMPARE(run(header + uR"(PID|||||Smith\T\Co \H\A\N\\.br\B\E\C)"_s),
@@ -507,32 +293,6 @@ private Q_SLOTS:
         QCOMPARE(convert(Conversion::Kind::LowerCase), uR"(\H\hi\N\\.sp2\n)"_s);
     }
 
-    void warnsOfWhatItCannotConvert()
-    {
-        using enum Conversion::Kind;
-        const auto convert = [this](const Conversion &conversion, const QString &field) {
-            start("HL7V2", "JSON", u"{}"_s);
-            Assignment assignment = picking(Source::Pick::All, copy("PID/PID.1", "v"));
-            assignment.conversions = {conversion};
-            table.rows = {{assignment}};
-            return run(header + u"PID|%1\r"_s.arg(field));
-        };
-        Conversion codes{.kind = Codes, .codes = {{u"F"_s, u"female"_s}}};
-        QCOMPARE(convert(codes, u"F~F"_s), uR"({"v":"female\nfemale"})"_s);
-        QCOMPARE(convert(codes, u"F~X"_s),
-                 u"v: A value is not in the table of codes, and was not converted. Code: X"_s);
-        codes.fallback = u"other"_s;
-        QCOMPARE(convert(codes, u"F^Female"_s),
-                 u"v: A code has further components, which were dropped."_s);
-        QCOMPARE(convert(codes, u"X"_s), uR"({"v":"other"})"_s);
-        const Conversion date{Date, u"HL7"_s, u"ISO date"_s};
-        QCOMPARE(convert(date, u"194402111200"_s), uR"({"v":"1944-02-11"})"_s);
-        for (const Conversion &conversion : {date, Conversion{Number}, Conversion{Boolean}}) {
-            QVERIFY(convert(conversion, u"2/11/1944"_s).endsWith(u"and was not converted."));
-            QCOMPARE(convert(conversion, {}), u"{}"_s);
-        }
-    }
-
     void offersTheAnswerThatLosesNothingFirst()
     {
         const auto answers = [this](const Assignment &dropped, const DropContext &context = {}) {
@@ -593,10 +353,10 @@ private Q_SLOTS:
         drop(copy("patient/id", "id"));
         for (const QString &input : {uR"([{"patient":{"id":1}},{"patient":{"id":2}}])"_s,
                                      uR"({"n":2,"patient":[{"id":1},{"id":2}]})"_s})
-            QVERIFY(run(input).endsWith(u"has 2 values; all were taken."));
+            QVERIFY(run(input).endsWith(u"has 2 values, and they differ."));
         start("XML", "JSON", u"{}"_s);
         drop(copy("patient/@id", "id"));
-        QVERIFY(run(u"<a><patient id='1'/><patient id='2'/></a>"_s).endsWith(u"all were taken."));
+        QVERIFY(run(u"<a><patient id='1'/><patient id='2'/></a>"_s).endsWith(u"they differ."));
         start("DELIMITED", "JSON", u"{}"_s);
         table.inbound.hasHeader = true;
         drop(copy("row[0]/b", "b"));
@@ -648,23 +408,23 @@ private Q_SLOTS:
         start("HL7V2", "HL7V2");
         Assignment whole = copy("PID/PID.3", "PID/PID.4");
         whole.copy = Assignment::Copy::Whole;
-        table.rows = {
-            {constant(u"EHR"_s, "MSH/MSH.5/MSH.5.1")},
-            {whole},
-            {constant({}, "PID/PID.1")},
-            {constant(u"I"_s, "PV1/PV1.2")},
-            {picking(Source::Pick::Joined, copy("PID/PID.3/PID.3.2", "PV1/PV1.4/PV1.4.2"))}};
-        QCOMPARE(run(header + u"PID|1||a^ b &c~d^e\rOBX|1\r"_s),
-                 u"MSH|^~\\&|A||EHR\rPID|||a^ b &c~d^e|a^ b &c~d^e\rPV1||I||^ b &c~^e\rOBX|1\r"_s);
+        table.rows = {{constant(u"EHR"_s, "MSH/MSH.5/MSH.5.1")},
+                      {whole},
+                      {constant({}, "PID/PID.1")},
+                      {constant(u"I"_s, "PV1/PV1.2")},
+                      {copy("PID/PID.3/PID.3.2", "PV1/PV1.7/PV1.7.2")}};
+        QCOMPARE(
+            run(header + u"PID|1||a^ b &c~d^e\rOBX|1\r"_s),
+            u"MSH|^~\\&|A||EHR\rPID|||a^ b &c~d^e|a^ b &c~d^e\rPV1||I|||||^ b &c~^e\rOBX|1\r"_s);
         QCOMPARE(steps().size(), table.rows.size());
         QVERIFY(run(header + u"PID|1\rPID|2\r"_s).contains(u"expects one PID"));
 
-        // OIE would write PV1-3 after the PV1-4 that the row before has created.
+        // OIE would write PV1-3 after the PV1-7 that the row before has created.
         table.rows.push_back({constant(u"W"_s, "PV1/PV1.3")});
-        QVERIFY(run(header + u"PID|||a^b\r"_s).endsWith(u"PV1||I|W|^b\r"));
+        QVERIFY(run(header + u"PID|||a^b\r"_s).endsWith(u"PV1||I|W||||^b\r"));
         QVERIFY(isHelperStep(steps().front()));
         need(moveRow(table, {5}, {4}));
-        QVERIFY(run(header + u"PID|||a^b\r"_s).endsWith(u"PV1||I|W|^b\r"));
+        QVERIFY(run(header + u"PID|||a^b\r"_s).endsWith(u"PV1||I|W||||^b\r"));
         QVERIFY(!isHelperStep(steps().front()));
         table.rows.push_back(
             {.content = Script(), .step = script("msg['PV1']['PV1.1']['PV1.1.1'] = 1;")});
@@ -927,82 +687,6 @@ private Q_SLOTS:
         QCOMPARE(outcome(header + u"PID|\"\"|\"\""_s), header + u"PID|\"\"|\"\"||\"\""_s);
     }
 
-    void updatesRowsThatFollowTheSampleOnlyOnRequest()
-    {
-        const auto update = [this](const DiagnosticCode &problem) {
-            const auto problems = checkTables(inChannel());
-            const bool isUpdated = problems.size() == 1 && problems.front().diagnostic.is(problem)
-                && updateTable(transformer, {}) && checkTables(inChannel()).empty();
-            table = readTable(transformer);
-            return isUpdated;
-        };
-        const auto inLoops = [](std::vector<Row> rows, std::initializer_list<const char *> lists) {
-            for (const char *list : lists)
-                rows = {Row{Loop{path(list)}, rows}};
-            return rows;
-        };
-
-        start("HL7V2", "HL7V2");
-        steps() = {
-            functionsOfVersion1("var Mapping = {};"),
-            script(
-                "Mapping.row = 'MRG[1]-2';\nvar mappedValue = 'GH';\n"
-                "mappedValue = Mapping.join(mappedValue, '', Mapping.pick(msg, ['MRG', 'MRG.2'], "
-                "{name: 'MRG-2', type: 'value', repeats: true, levels: 2}));\n"
-                "Mapping.outbound.write(msg, ['MRG', 0, 'MRG.2'], mappedValue);")};
-        table = readTable(transformer);
-        drop(constant(u"1"_s, "PID/PID.1"));
-        QCOMPARE(outcome(header + u"PID|"_s), header + u"PID|1\rMRG||GH"_s);
-        QVERIFY(update("outdated-table/added-segments"_code));
-        QCOMPARE(outcome(header + u"PID|"_s), header + u"PID|1"_s);
-
-        const QString notes = header + u"PID|1\rNTE|a|L\rOBR|1\rOBX|1\rNTE|b|L"_s;
-        for (const bool hasCondition : {false, true}) {
-            start("HL7V2", "HL7V2");
-            table.rows = inLoops({{constant({}, "OBR[*]/OBX[*]/NTE[*]/NTE.1")}},
-                                 {"OBR[*]/OBX[*]/NTE[*]", "OBR[*]/OBX[*]", "OBR[*]"});
-            if (hasCondition) {
-                std::get<Loop>(rowAt(table, {0, 0, 0})->content).condition = Condition{
-                    {Source::Kind::Field, path("OBR[*]/OBX[*]/NTE[*]/NTE.2")},
-                    Condition::Test::OneOf,
-                    {u"L"_s},
-                    Quantifier::Any};
-            }
-            QCOMPARE(outcome(notes), QString(notes).remove(u'b'));
-            QVERIFY(update("outdated-table/missed-segments"_code));
-            QCOMPARE(outcome(notes), QString(notes).remove(u'a').remove(u'b'));
-        }
-
-        table.rows = inLoops({{constant(u"x"_s, "ORC[*]/RXA/RXA.1")}}, {"ORC[*]"});
-        QCOMPARE(outcome(header + u"RXA|a"_s), header + u"RXA|a"_s);
-        QVERIFY(update("outdated-table/missed-segments"_code));
-        QCOMPARE(outcome(header + u"RXA|a"_s), header + u"RXA|x"_s);
-
-        table.rows = inLoops(
-            {{.content = Script(), .step = script("inItem2['OBX.1'] = itemIndex1;")}},
-            {"OBR[*]/OBX[*]", "OBR[*]"});
-        need(writeTable(transformer, table));
-        QVERIFY(updateTable(transformer, {}).error().message.contains(u"every OBX"));
-
-        start("EDI/X12", "JSON", u"{}"_s);
-        table.rows = {{Loop{path("CLP[*]"), path("a[*]")},
-                       {{picking(Source::Pick::First, copy("NM1/NM1.01/NM1.01.1", "a[*]"))}}}};
-        const QString claims = u"ST*835~CLP*1~NM1*x~CLP*2~NM1*y~SE*1~"_s;
-        QCOMPARE(run(claims), uR"({"a":["x","x"]})"_s);
-        QVERIFY(update("outdated-table/other-items"_code));
-        QCOMPARE(run(claims), uR"({"a":["x","y"]})"_s);
-
-        table.rows = {{constant(u"1"_s, "n")},
-                      {Loop{path("CLP[*]"), path("a[*]")},
-                       {{Loop{path("NM1[*]"), path("a[*]/b[*]")},
-                         {{copy("NM1[*]/NM1.01/NM1.01.1", "a[*]/b[*]")}}}}}};
-        need(moveRow(table, {1}, {0}));
-        QCOMPARE(run(claims).remove(u'"'), u"{a:[{b:[x,y]},{b:[x,y]}],n:1}"_s);
-        table = readTable(transformer);
-        QVERIFY(update("outdated-table/other-items"_code));
-        QCOMPARE(run(claims).remove(u'"'), u"{a:[{b:[x]},{b:[y]}],n:1}"_s);
-    }
-
     void asksBeforeOverwritingOrMixing()
     {
         start("DELIMITED", "HL7V2", header);
@@ -1101,7 +785,7 @@ private Q_SLOTS:
         };
         row("tmp['OBX'][2]['OBX.5']", true);
         row("tmp.OBX[1]['OBX.5']", true);
-        row("Mapping.outbound.set(tmp, ['OBX', 2, 'OBX.5'], '')", true);
+        row("MappingTable.outbound.set(tmp, ['OBX', 2, 'OBX.5'], '')", true);
         row("tmp['OBX'][0]['OBX.5']", false);
         row("tmp['OBX'][last]['OBX.5']", true);
         row("tmp['NTE'][1]['NTE.3']", true); // The first leaves with the loop's item.
@@ -1261,6 +945,35 @@ private Q_SLOTS:
         QCOMPARE(run(header), u"MSH|^~\\&|A|none|a\r"_s);
     }
 
+    void readsRowsThatOtherEditorsHaveSaved()
+    {
+        start("HL7V2", "JSON", u"{}"_s);
+        Assignment name = constant(u"a b */"_s, "entry[*]/name");
+        name.conversions = {{.kind = Conversion::Kind::Expression,
+                             .expression = u"// It's upper case.\nreturn value.toUpperCase();"_s}};
+        table.rows = {{Loop{path("OBX[*]"), path("entry[*]")}, {{name}}}};
+        QCOMPARE(run(header + u"OBX|"_s), uR"({"entry":[{"name":"A B */"}]})"_s);
+
+        const auto rowAfter = [this](const QByteArray &before, const QByteArray &after) {
+            PropertyTree changed = transformer;
+            PropertyTree &step =
+                changed.child("elements")->children[1].find("properties/children")->children[1];
+            step.set("script", step.value("script").replace(before, after));
+            step.set("name", "Mine");
+            return readTable(changed).rows.at(0).rows.at(0).content;
+        };
+        QVERIFY(rowAfter("\n", " \r\n\t") == Row::Content(name));
+        QVERIFY(rowAfter("(mappedValue", "( /* mine */ mappedValue") == Row::Content(name));
+        for (const char *edit : {"'ab */'", "'a b */' + 1"})
+            QVERIFY(rowAfter("'a b */'", edit) == Row::Content(Script()));
+        QVERIFY(rowAfter("\"a b ", "\"c ") == Row::Content(Script()));
+        QVERIFY(rowAfter("\"set\":{", "\"set\":{\"later\":1,") == Row::Content(Script()));
+
+        // A replacement in the file changes the code and the data alike.
+        name.sources.front().text = u"c */"_s;
+        QVERIFY(rowAfter("a b ", "c ") == Row::Content(name));
+    }
+
     void keepsEditedSteps()
     {
         start("JSON", "JSON");
@@ -1284,100 +997,6 @@ private Q_SLOTS:
         table.rows.clear();
         need(writeTable(transformer, table));
         QVERIFY(steps().empty());
-    }
-
-    // Users' files have these texts. Do not change them here: keep reading them.
-    void readsStepsOfEarlierVersions()
-    {
-        PropertyTree loop = oieStep(
-            "model.IteratorStep",
-            {{"properties/target",
-              "inItems1 = itemIndex1 > 0 ? inItems1 : Mapping.inbound.all(msg, ['a'])"
-              ".filter(function (inItem1) { return ['x', 'y'].indexOf("
-              "Mapping.inbound.get(inItem1, ['k'])) < 0; })"},
-             {"properties/indexVariable", "itemIndex1"},
-             {"properties/children", ""}});
-        loop.find("properties/children")->children = {
-            script(
-                "var inItems1, inItem1 = inItems1[itemIndex1];\n"
-                "var outItem1 = Mapping.outbound.add(tmp, ['b'], Mapping.templateItem(['b', 0]));"),
-            script("var mappedValue = Mapping.inbound.get(inItem1, ['c', 1]);\n"
-                   "mappedValue = Mapping.join(mappedValue, '-', String(itemIndex1 + 1));\n"
-                   "mappedValue = Mapping.join(mappedValue, '-', Mapping.text($('v')));\n"
-                   "mappedValue = Mapping.join(mappedValue, '-', Mapping.text((1 + 2)));\n"
-                   "mappedValue = mappedValue.trim();\n"
-                   "mappedValue = mappedValue.toUpperCase();\n"
-                   "mappedValue = mappedValue.toLowerCase();\n"
-                   "mappedValue = Mapping.date(mappedValue, 'HL7', 'ISO date');\n"
-                   "mappedValue = Mapping.code(mappedValue, [\n    ['a', 'b'],\n    ['c', 'd']\n], "
-                   "'e');\n"
-                   "mappedValue = mappedValue || 'f';\n"
-                   "mappedValue = Mapping.number(mappedValue);\n"
-                   "Mapping.outbound.set(outItem1, ['d'], mappedValue);"),
-            script(
-                "Mapping.outbound.paste(outItem1, ['e'], Mapping.inbound.copy(inItem1, ['e']));")};
-        start("JSON", "JSON", u"{}"_s);
-        steps() = {functionsOfVersion1("var Mapping = {};"), loop,
-                   script("var mappedValue = 'Y';\nmappedValue = Mapping.flag(mappedValue);\n"
-                          "channelMap.put('v', mappedValue);")};
-        table = readTable(transformer);
-        QCOMPARE(table.rows.size(), 2u);
-        for (const RowPath &row : {RowPath{0}, {0, 0}, {0, 1}, {1}})
-            QVERIFY(rowAt(table, row) && rowAt(table, row)->isGenerated);
-    }
-
-    void updatesTablesOfVersion1OnlyOnRequest()
-    {
-        QFile file(QString::fromUtf8(MILLRACE_TEST_DATA "/engine/authoring/table_of_1_1.xml"));
-        QVERIFY(file.open(QIODevice::ReadOnly));
-        transformer = need(authoring::readElement(file.readAll()));
-        const QString input = header + u"OBR|\rOBX|||||5.90|a^b~c\r"_s;
-        const QString cut = uR"({"entry":[{"value":5.9,"text":"a"}]})"_s;
-        QCOMPARE(TransformerRunner().run(transformer, {input}).first(), cut);
-        table = readTable(transformer);
-        QVERIFY(table.rows.size() == 2 && rowAt(table, {0, 0, 1})->isOutdated);
-        table.rows[0].name = u"Orders"_s;
-        QCOMPARE(run(input), cut);
-
-        const std::vector<ChannelProblem> problems = checkTables(inChannel());
-        QVERIFY(problems.size() == 1 && problems[0].is("outdated-table"_code));
-        QVERIFY(problems[0].text().contains(u": value, text."));
-        need(updateTable(transformer, {}));
-        QVERIFY(checkTables(inChannel()).empty());
-        QCOMPARE(TransformerRunner().outcomes(transformer, {input}).front().encoded,
-                 uR"({"entry":[{"value":5.90,"text":"a^b"}]})"_s);
-        QVERIFY(TransformerRunner().run(transformer, {input}).first().contains(u"has 2 values"));
-    }
-
-    void readsStepsWhoseXmlIndexesCountFromZero()
-    {
-        start("XML", "XML", u"<a/>"_s);
-        drop(copy("id", "name[1]/family"));
-        Table former = table;
-        former.inbound.firstXmlIndex = former.outbound.firstXmlIndex = 0;
-        former.rows = {{table.rows.front().content}};
-        need(writeTable(transformer, former));
-        QVERIFY(writeProperties(transformer).contains("Set name[1]/family"));
-
-        const Row read = readTable(transformer).rows.front();
-        QVERIFY(read.isGenerated && read.name.isEmpty());
-        QCOMPARE(std::get<Assignment>(read.content).target.front().index, 1);
-    }
-
-    void refusesTheHeaderOfVersion1InABatch()
-    {
-        const QByteArray functions =
-            "var Mapping = {};\nMapping.inbound = Mapping.csv({hasHeader: true});";
-        start("DELIMITED", "DELIMITED");
-        steps() = {functionsOfVersion1(functions)};
-        PropertyTree channel = inChannel();
-        QVERIFY(readTable(transformer).inbound.hasHeader && checkTables(channel).empty());
-        channel.set("sourceConnector/properties/sourceConnectorProperties/processBatch", "true");
-        QVERIFY(checkTables(channel).at(0).is("table-skips-rows"_code));
-        channel.children.push_back(
-            {"destinationConnectors", {}, {}, {{"connector", {}, {}, {transformer}}}});
-        channel.set("destinationConnectors/connector/metaDataId", "1");
-        QCOMPARE(std::ranges::count_if(checkTables(channel), &ChannelProblem::isError), 2);
     }
 
     void warnsOfAHeaderThatIsAppended()
@@ -1427,8 +1046,8 @@ private Q_SLOTS:
         drop(copy("PID/PID.8", "sex"));
         QCOMPARE(run(header + u"PID||||||||F\r"_s), uR"({"sex":"F"})"_s);
         const QByteArray functions = steps()[0].value("script");
-        for (const char *unused : {"Mapping.date", "Mapping.xml", "encode(", "paste", "takeItem",
-                                   "format.take", "format.all", "//if"})
+        for (const char *unused : {"MappingTable.date", "MappingTable.xml", "encode(", "paste",
+                                   "takeItem", "format.take", "format.all", "//if"})
             QVERIFY2(!functions.contains(unused), unused);
         qInfo("%d lines", int(functions.count('\n')));
     }
@@ -1510,9 +1129,8 @@ private Q_SLOTS:
     {
         start("HL7V2", "HL7V2");
         Assignment row = copy("PID/PID.3", "PID/PID.3");
-        row.conversions = {{.kind = Conversion::Kind::Codes,
-                            .codes = {{u"A"_s, u"B"_s}},
-                            .keepsOtherCodes = true}};
+        row.conversions = {
+            {.kind = Conversion::Kind::Codes, .codes = {{u"A"_s, u"B"_s}}, .keepsOthers = true}};
         table.rows = {{row}};
         QCOMPARE(run(header + u"PID|||A~C^D\r"_s), header + u"PID|||B~C^D\r"_s);
         QVERIFY(readTable(transformer).rows == table.rows);
@@ -1547,27 +1165,6 @@ private Q_SLOTS:
         }
     }
 
-    void convertsDates()
-    {
-        start("JSON", "JSON");
-        for (const QString &text :
-             {u"HL7 ISO 202603021015-0330 2026-03-02T10:15:00-03:30"_s, u"HL7 ISO 202603 2026-03"_s,
-              u"ISO HL7 2026-03-02T10:15:21.5Z 20260302101521.5+0000"_s,
-              u"HL7 yyyy-MM-dd 202603021015 2026-03-02"_s, u"M/d/yyyy HL7 3/2/2026 20260302"_s,
-              u"M/d/yyyy HL7 13/2/2026"_s, u"HL7 ISO 20260230"_s, u"HL7 dd.MM.yyyy 2026"_s}) {
-            const QStringList parts = text.split(u' ');
-            Assignment date = copy("a", "a");
-            date.conversions = {{Conversion::Kind::Date, parts[0], parts[1]}};
-            table.rows = {{date}};
-            QCOMPARE(
-                run(uR"({"a":"%1"})"_s.arg(parts[2])),
-                parts.size() > 3
-                    ? uR"({"a":"%1"})"_s.arg(parts[3])
-                    : u"a: A value is not a date that goes from %1 to %2, and was not converted."_s
-                          .arg(parts[0], parts[1]));
-        }
-    }
-
     void refusesRowsThatCannotRun()
     {
         start("HL7V2", "HL7V2");
@@ -1581,7 +1178,7 @@ private Q_SLOTS:
         Assignment assignment{path("PID/PID.7"), {{Source::Kind::Expression, {}, u"1 +"_s}}};
         QVERIFY(error(assignment).contains(u"syntax error"));
         assignment.sources[0].text = u"1"_s;
-        assignment.conversions = {{Conversion::Kind::Date, u"dd MMM yyyy"_s, u"HL7"_s}};
+        assignment.conversions = {{Conversion::Kind::Date, u"mm/dd/yyyy"_s, u"HL7"_s}};
         QVERIFY(error(assignment).contains(u"date format"));
         QVERIFY(hl7StructureOf("MSH|^~\\&|||||||ORU^X99||P|2.5\r").isEmpty());
     }
@@ -1602,49 +1199,6 @@ private Q_SLOTS:
         for (const char *text : {"GLU,\"2345-7;LN\"", "GLU,2345-7;LN\nNA,2951-2"})
             QCOMPARE(need(readCodeTable(text)).front().second, u"2345-7;LN"_s);
     }
-
-private:
-    void start(const char *inbound, const char *outbound, const QString &outboundTemplate = {})
-    {
-        transformer = newTransformer(inbound, outbound, outboundTemplate);
-        table = readTable(transformer);
-    }
-
-    PropertyTree inChannel() const
-    {
-        return {"channel", {}, {}, {{"sourceConnector", {}, {}, {transformer}}}};
-    }
-
-    std::vector<PropertyTree> &steps() { return transformer.child("elements")->children; }
-
-    // Takes the first reading, and returns whether the user would have been asked.
-    bool drop(const Assignment &assignment)
-    {
-        const auto choices = need(planDrop(table, assignment));
-        table = choices.front().table;
-        return mustAsk(choices);
-    }
-
-    QString run(const QString &input)
-    {
-        need(writeTable(transformer, table));
-        if (readTable(transformer) != table)
-            return u"The table is not read back"_s;
-        return TransformerRunner().run(transformer, {input}).first();
-    }
-
-    // Like run(), but returns the output and then the warnings.
-    QString outcome(const QString &input)
-    {
-        need(writeTable(transformer, table));
-        MILLRACE_CHECK(readTable(transformer) == table);
-        const auto [encoded,
-                    complaints] = TransformerRunner().outcomes(transformer, {input}).front();
-        return (QStringList(encoded.trimmed()) + complaints).join(u" ! "_s);
-    }
-
-    PropertyTree transformer;
-    Table table;
 };
 
 MILLRACE_TEST(TestMappingTable)

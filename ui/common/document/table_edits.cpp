@@ -4,6 +4,7 @@
 #include "engine/authoring/mapping/edits.h"
 #include "engine/authoring/mapping/functions_step.h"
 #include "engine/authoring/mapping/hl7_messages.h"
+#include "engine/authoring/mapping/migration/table_update.h"
 #include "engine/authoring/mapping/steps.h"
 #include "engine/base/literals.h"
 
@@ -99,7 +100,8 @@ void followFormatChange(const PropertyTree &before, PropertyTree &after, const S
             == mapping::hl7StructureOf(mapping::outboundTemplateOf(*now)))
         return;
 
-    table.rows = tableOf(before, list).rows;
+    // The saved code of outdated rows cannot follow another format.
+    table.rows = withUpdatedRows(tableOf(before, list)).rows;
     if (!mapping::hasGeneratedRows(table.rows)
         && std::ranges::none_of(steps->children, mapping::isHelperStep))
         return;
@@ -155,7 +157,8 @@ void setOutboundTemplate(PropertyTree &document, const StepList &list, const QBy
                         mapping::TemplateItems(transformer));
     if (table.rows != rowsOf(transformer)) {
         // Only an edited copy of the functions can refuse other indexes.
-        [[maybe_unused]] const Result<void> written = writeRows(transformer, std::move(table));
+        [[maybe_unused]] const Result<void> written = writeRows(transformer,
+                                                                withUpdatedRows(std::move(table)));
     }
 }
 
@@ -182,6 +185,9 @@ Result<void> editSteps(PropertyTree &document, const StepList &list,
     const auto apply = [&]() -> Result<void> {
         // While a loop is removed or disabled, the other rows must name the items of the template.
         const mapping::Table before = mapping::readTable(original, arrivalAt(document, list));
+        if (mapping::hasOutdatedRows(before.rows))
+            return Error{ErrorCode::Invalid,
+                         TableEdits::tr("Update the table before you change it.")};
         RETURN_IF_ERROR(numberAsInTemplate(transformer(), before.arrival));
         change(document);
         mapping::Table after = mapping::readTable(transformer(), before.arrival);
@@ -196,7 +202,7 @@ Result<void> editSteps(PropertyTree &document, const StepList &list,
         const mapping::RowPath place = placeOfStep(after,
                                                    {followed.empty() ? 0 : followed.front()});
         RETURN_IF_ERROR(checkItems(before, after, mapping::TemplateItems(transformer())));
-        RETURN_IF_ERROR(writeRows(transformer(), std::move(after)));
+        RETURN_IF_ERROR(writeRows(transformer(), withUpdatedRows(std::move(after))));
         // The first step may be a helper, which has no row.
         const std::vector<PropertyTree> &steps = transformer().child("elements")->children;
         if (!followed.empty())

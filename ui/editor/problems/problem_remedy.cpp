@@ -9,8 +9,6 @@ ProblemRemedy ProblemRemedy::of(const ChannelProblem &problem)
     const ProblemLocation &location = problem.location;
     if (problem.is("outdated-table"_code))
         return {Kind::UpdateTable, tr("Update the table")};
-    if (problem.is("ambiguous-target"_code))
-        return {Kind::ChooseItem, tr("Choose the item…")};
     if (problem.is("unchecked-header/unrecorded"_code))
         return {Kind::RecordHeader, tr("Set the expected header…")};
 

@@ -23,7 +23,6 @@ public:
         ChooseLibraries,
         OpenTemplate,
         UpdateTable,
-        ChooseItem,
         RecordHeader
     };
 

@@ -2,7 +2,10 @@
 #include "ui/editor/steps/template_choices.h"
 
 #include "engine/authoring/fhir_output.h"
+#include "engine/authoring/mapping/fhir_rows.h"
 #include "engine/authoring/mapping/hl7_messages.h"
+#include "engine/authoring/mapping/migration/table_update.h"
+#include "engine/authoring/mapping/template_items.h"
 #include "engine/base/literals.h"
 #include "engine/datatype/fhir/definitions.h"
 #include "ui/common/document/channel_edits.h"
@@ -11,7 +14,7 @@
 #include "ui/common/theme/fonts.h"
 #include "ui/common/widgets/small_rows.h"
 #include "ui/common/widgets/tab_order.h"
-#include "ui/editor/steps/mapping_table/row_text.h"
+#include "ui/editor/steps/example_template.h"
 
 #include <QComboBox>
 #include <QCoreApplication>
@@ -34,8 +37,7 @@ struct TemplateChoices
 
 std::vector<mapping::Row> hl7HeaderRows()
 {
-    return {{mapping::Assignment{{{u"MSH"_s}, {u"MSH.7"_s}}, {currentTimeSource()}}},
-            {mapping::Assignment{{{u"MSH"_s}, {u"MSH.10"_s}}, {messageIdSource()}}}};
+    return rowsForExample(u"HL7V2"_s, {}, {});
 }
 
 // Replaces the template, and the rows that came with the earlier one by `first` and `last`. Rows
@@ -44,20 +46,25 @@ void replaceTemplate(PropertyTree &document, const StepList &list, const QString
                      const QByteArray &content, const std::vector<mapping::Row> &first,
                      const std::vector<mapping::Row> &last)
 {
-    mapping::Table table = tableOf(document, list);
-    const auto cameWithTemplate = [header = hl7HeaderRows()](const mapping::Row &row) {
+    mapping::Table table = withUpdatedRows(tableOf(document, list));
+    const auto cameWithTemplate = [&first, header = hl7HeaderRows()](const mapping::Row &row) {
         return std::holds_alternative<mapping::RemoveEmptyValues>(row.content)
-            || std::ranges::count(header, row) > 0;
+            || std::ranges::count(header, row) > 0 || std::ranges::count(first, row) > 0;
     };
     [[maybe_unused]] Result<void> written;
-    if (std::erase_if(table.rows, cameWithTemplate) > 0)
-        written = setTable(document, list, table);
+    std::erase_if(table.rows, cameWithTemplate);
+    written = setTable(document, list, table);
 
     const PropertyTree before = document;
+    const bool keepsType = stepHolder(before, list)->trimmed("outboundDataType") == dataType;
     setTransformerDataType(
         document, list, TemplateSide::Outbound,
         *std::ranges::find(authoring::dataTypes(), dataType, &DataTypeDescription::name));
-    setMessageTemplate(document, list, TemplateSide::Outbound, content);
+    if (keepsType) {
+        setOutboundTemplate(document, list, content, *stepHolder(before, list));
+    } else {
+        setMessageTemplate(document, list, TemplateSide::Outbound, content);
+    }
     followFormatChanges(before, document);
 
     table = tableOf(document, list);
@@ -86,9 +93,12 @@ QStringList commonFirst(QStringList common, const QStringList &all)
 } // namespace
 
 void setTemplateOfType(PropertyTree &document, const StepList &list, const QString &dataType,
-                       const QByteArray &content)
+                       const QByteArray &content, const std::vector<mapping::Row> &rows)
 {
-    replaceTemplate(document, list, dataType, content, {}, {});
+    std::vector<mapping::Row> last;
+    if (!fhir::resourceTypeOf(content).isEmpty())
+        last = {{mapping::RemoveEmptyValues()}};
+    replaceTemplate(document, list, dataType, content, rows, last);
 }
 
 void setHl7Template(PropertyTree &document, const StepList &list, const QString &version,
@@ -104,6 +114,21 @@ void setFhirResource(PropertyTree &document, const StepList &list, const QString
     replaceTemplate(document, list, u"JSON"_s,
                     "{\n  \"resourceType\": \"" + resource.toUtf8() + '"' + type + "\n}", {},
                     {{mapping::RemoveEmptyValues()}});
+}
+
+void addBundleResource(PropertyTree &document, const StepList &list, const QByteArray &bundle,
+                       const QString &resource)
+{
+    const PropertyTree earlier = *stepHolder(document, list);
+    setOutboundTemplate(document, list, authoring::withBundleEntry(bundle, resource), earlier);
+
+    const mapping::Path entries{{u"entry"_s, mapping::PathPart::current}};
+    const auto count = int(mapping::TemplateItems(*stepHolder(document, list)).of(entries).size());
+    // An outdated table gets no row.
+    if (const auto choices = planRow(tableOf(document, list), mapping::fullUrlRow(count - 1))) {
+        [[maybe_unused]] const Result<void> written = setTable(document, list,
+                                                               choices->front().table);
+    }
 }
 
 void askForHl7Type(QWidget *parent,

@@ -10,6 +10,7 @@
 #include "ui/common/core/message_text.h"
 #include "ui/common/document/data_type_edits.h"
 #include "ui/common/document/table_edits.h"
+#include "ui/common/viewer/stage_content.h"
 #include "ui/common/widgets/exclusive_choice.h"
 #include "ui/common/widgets/message_bar.h"
 #include "ui/common/widgets/open_question.h"
@@ -17,6 +18,7 @@
 #include "ui/editor/preview/preview_session.h"
 #include "ui/editor/preview/previews.h"
 #include "ui/editor/preview/sample_menu.h"
+#include "ui/editor/steps/example_template.h"
 #include "ui/editor/steps/template_choices.h"
 
 #include <QActionGroup>
@@ -200,7 +202,32 @@ void TemplateCommands::pasteTemplate()
     if (type.isEmpty() || type == dataType().name
         || !mayChooseDataType(m_document.tree(), m_list, m_side, type))
         return takeMessage(text, tr("Paste"));
-    edit(tr("Paste"), [&](PropertyTree &tree) { setTemplateOfType(tree, m_list, type, text); });
+    takeExample(text, type, tr("Paste"));
+}
+
+// The example's own values would otherwise be sent for every patient.
+void TemplateCommands::takeExample(const QByteArray &example, const QString &type,
+                                   const QString &undoText)
+{
+    const DataTypeConfig config = type == dataType().name ? dataType() : DataTypeConfig{type, {}};
+    const TemplateValues values = authoring::templateValues(
+        example, formatOf(Content{example, type}, config, ContentType::Encoded));
+    if (values.empty() && type == dataType().name) {
+        take(example, undoText);
+        return warnOfPatientData();
+    }
+
+    const auto apply = [=, this, list = m_list](const TemplateValues &chosen) {
+        edit(undoText, [&](PropertyTree &tree) {
+            if (stepHolder(tree, list)) {
+                setTemplateOfType(tree, list, type, withKeptValues(example, chosen),
+                                  rowsForExample(type, example, chosen));
+            }
+        });
+    };
+    if (!values.empty())
+        return askForKeptValues(m_pane, values, apply);
+    apply(values);
     warnOfPatientData();
 }
 
@@ -219,7 +246,9 @@ void TemplateCommands::addBundleEntry()
 {
     askForFhirResource(
         m_pane, tr("A resource in the entries of the Bundle:"), [this](const QString &name) {
-            take(authoring::withBundleEntry(content(), name), tr("Add %1 to the Bundle").arg(name));
+            const QByteArray bundle = content();
+            edit(tr("Add %1 to the Bundle").arg(name),
+                 [&](PropertyTree &tree) { addBundleResource(tree, m_list, bundle, name); });
         });
 }
 
@@ -335,6 +364,8 @@ void TemplateCommands::askBeforeTaking(const QByteArray &stored, const QString &
 
 void TemplateCommands::takeMessage(const QByteArray &content, const QString &undoText)
 {
+    if (m_side == TemplateSide::Outbound)
+        return takeExample(content, dataType().name, undoText);
     take(content, undoText);
     warnOfPatientData();
 }

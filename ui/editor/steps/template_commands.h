@@ -76,6 +76,7 @@ private:
     void setDataType(const DataTypeDescription &type, CsvHeader header);
     void addTextTemplates(QAction *before);
     void pasteTemplate();
+    void takeExample(const QByteArray &example, const QString &type, const QString &undoText);
     void warnOfPatientData();
     void chooseFhirResource();
     void addBundleEntry();

@@ -48,9 +48,6 @@ void RemedyDialogs::applyRemedy(const ChannelId &id, const ChannelProblem &probl
     case ProblemRemedy::Kind::UpdateTable:
         Q_EMIT navigationRequested(target);
         return updateTable(id, problem.location, authoring::mapping::updateTable);
-    case ProblemRemedy::Kind::ChooseItem:
-        Q_EMIT navigationRequested(target);
-        return askMeantItem(id, problem);
     case ProblemRemedy::Kind::RecordHeader:
         Q_EMIT navigationRequested(target);
         return askCsvHeader(id);
@@ -100,27 +97,6 @@ void RemedyDialogs::updateTable(const ChannelId &id, const ProblemLocation &loca
     if (!updated || !done)
         m_notice->show(MessageBar::Kind::Error, tr("The table was not updated."),
                        (updated ? done : updated).error().message);
-}
-
-void RemedyDialogs::askMeantItem(const ChannelId &id, const ChannelProblem &problem)
-{
-    using authoring::mapping::MeantItem;
-    const auto answer = [&](MeantItem meant) {
-        return [this, id, problem, meant] {
-            m_question->dismiss();
-            Q_EMIT navigationRequested(ProblemList::targetFor(id, problem));
-            updateTable(id, problem.location, [&](PropertyTree &transformer, const PropertyTree &) {
-                return confirmTarget(transformer, problem.diagnostic, meant);
-            });
-        };
-    };
-
-    std::vector<MessageBar::Link> links{{tr("Each matching item"), answer(MeantItem::Matching)}};
-    if (problem.is("ambiguous-target/first"_code))
-        links.push_back({tr("The first item"), answer(MeantItem::First)});
-    m_question->ask(tr("Which segment or item should this row change?"),
-                    problem.diagnostic.arguments.value(0), std::move(links));
-    m_question->setFocus(Qt::OtherFocusReason);
 }
 
 // In an ordinary workspace, a JAR file moves all channels of its resource to the JVM, so the user

@@ -46,7 +46,6 @@ private:
     /// Changes the table at `location` in the editor, without saving it.
     void updateTable(const ChannelId &id, const ProblemLocation &location,
                      const TableChange &change);
-    void askMeantItem(const ChannelId &id, const ChannelProblem &problem);
     void askCsvHeader(const ChannelId &id);
     void addLibraries(const ChannelId &id);
     void copyJarFiles(const QString &folder);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/authoring/mapping/missed_segments.h"
+#include "engine/authoring/mapping/migration/missed_segments.h"
 
 #include "engine/authoring/mapping/matched_items.h"
 #include "engine/authoring/mapping/own_segments.h"
@@ -210,33 +210,13 @@ QStringList readOwnItems(std::vector<Row> &rows, const std::vector<Path> &lists,
     return names;
 }
 
-bool mayAddSegment(const Row &row, const Table &table)
-{
-    const auto *assignment = std::get_if<Assignment>(&row.content);
-    if (!assignment || !row.isEnabled || !assignment->joinsEmptyFields || assignment->condition
-        || !changesSegmentInPlace(*assignment, table) || matchedItems(*assignment, table))
-        return false;
-
-    const QString segment = ownSegmentText(assignment->target);
-    const auto readsSegment = [&segment](const Source &source) {
-        return !source.field.empty() && ownSegmentText(source.field) == segment;
-    };
-    const auto hasText = [](const Source &source) { return !source.text.isEmpty(); };
-    return segment != u"MSH" && segment != u"PID"
-        && std::ranges::any_of(assignment->sources, hasText)
-        && std::ranges::any_of(assignment->sources, readsSegment);
-}
-
 } // namespace
 
 ShapeProblems shapeProblemsOf(const Table &table)
 {
     ShapeProblems problems;
-    for (const Row &row : table.rows) {
+    for (const Row &row : table.rows)
         problems.missedSegments << segmentsMissedBy(row, table);
-        if (mayAddSegment(row, table))
-            problems.addedSegments << targetText(std::get<Assignment>(row.content), table);
-    }
     if (isX12(table.inbound)) {
         std::vector<Row> rows = table.rows;
         problems.otherItems = readOwnItems(rows, {}, table);
@@ -250,8 +230,6 @@ void updateShapeProblems(Table &table)
 {
     std::vector<Row> rows;
     for (Row &row : table.rows) {
-        if (mayAddSegment(row, table))
-            std::get<Assignment>(row.content).joinsEmptyFields = false;
         std::optional<std::vector<Row>> replaced;
         if (!segmentsMissedBy(row, table).isEmpty())
             replaced = rowsInPlaceOf(row, table);

@@ -3,7 +3,7 @@
 
 /// \file
 /// Finds and updates the rows that follow the shape of the sample which they were made with.
-/// Internal to this folder. Reentrant.
+/// Reentrant.
 
 #include "engine/authoring/mapping/table.h"
 
@@ -14,7 +14,6 @@ struct ShapeProblems
 {
     QStringList missedSegments; ///< Loops reach these only inside one kind of group.
     QStringList otherItems; ///< Rows in an X12 loop read the segments of all its items.
-    QStringList addedSegments; ///< Joins write their constants into a segment that is not there.
 };
 
 ShapeProblems shapeProblemsOf(const Table &table);
