@@ -137,11 +137,11 @@ QString conditionLabelOf(const PropertyTree &step)
         return mapping::refusedText(code).simplified();
 
     QString field = positionLabel(code);
-    mapping::FieldTest test{
-        {}, step.value("condition", "EXISTS").trimmed(), mapping::comparedValuesOf(step)};
+    mapping::FieldTest test = mapping::FieldTest::ofBuilder({}, step);
+    const QByteArray condition = step.value("condition", "EXISTS").trimmed();
     if (field.isEmpty())
         return u"no field yet"_s;
-    if (test.condition.contains("EQUAL") && hasLooseValue(step))
+    if (condition.contains("EQUAL") && hasLooseValue(step))
         return u"%1: each value needs its own row"_s.arg(field);
 
     const bool readsFirstSubcomponent = code.contains(u".children()[0])")
@@ -157,8 +157,8 @@ QString conditionLabelOf(const PropertyTree &step)
         field.insert(3, u"[1]"_s);
 
     // In JavaScript, these test a length, which is not always that of a text.
-    if (test.condition.contains("EXIST") && !code.trimmed().endsWith(u".toString()"))
-        return field + (test.condition == "EXISTS" ? u" exists"_s : u" does not exist"_s);
+    if (condition.contains("EXIST") && !code.trimmed().endsWith(u".toString()"))
+        return field + (condition == "EXISTS" ? u" exists"_s : u" does not exist"_s);
 
     WrittenComparison comparison = test.comparison();
     comparison.field = field;
@@ -167,9 +167,9 @@ QString conditionLabelOf(const PropertyTree &step)
             value.text = fieldLabel(value.text);
     }
     const QString text = conditionLabel({comparison});
-    if (!lacksIndex(field) || !test.condition.contains("EQUAL"))
+    if (!lacksIndex(field) || !condition.contains("EQUAL"))
         return text;
-    return text + (test.condition == "EQUALS" ? u" (unless it repeats)"_s : u" (or it repeats)"_s);
+    return text + (condition == "EQUALS" ? u" (unless it repeats)"_s : u" (or it repeats)"_s);
 }
 
 } // namespace millrace::authoring

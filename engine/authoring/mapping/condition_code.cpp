@@ -2,7 +2,11 @@
 #include "engine/authoring/mapping/condition_code.h"
 
 #include "engine/authoring/mapping/row_writer.h"
+#include "engine/authoring/mapping/script_patterns.h"
 #include "engine/base/literals.h"
+#include "engine/model/matching/ordered_values.h"
+
+#include <algorithm>
 
 namespace millrace::authoring::mapping {
 
@@ -10,26 +14,130 @@ namespace {
 
 // OIE's editor joins the lines of a Field, so none of these scripts may have a line comment.
 
-// A missing field has one empty repetition, but a missing segment or item is never selected. If
-// nothing is selected, "any" does not hold. %1 is the content of `item`.
+// If nothing is selected, "any" does not hold. %1 are the statements that compare one value.
 const char testingScript[] = R"(    function holds(values, test) {
         function passes(text) {
-            var whole = text.replace(/^\ufdd4/, '').replace(/\ufdd1/g, '^').replace(/\ufdd2/g, '&');
-            return /not/.test(test.name) !== (test.values || ['']).some(function (value) {
-                var wanted = String(value), at = whole.indexOf(wanted);
-                if (/contain/.test(test.name))
-                    return at >= 0;
-                if (text.charAt(0) === '\ufdd4' && /^-?\d+\.\d+$/.test(wanted))
-                    return whole === wanted.replace(/\.?0+$/, '');
-                return whole === wanted || (typeof value === 'number' && whole !== '' && Number(whole) === value)
-                    || (at === 0 && wanted !== '' && /[\ufdd1\ufdd2]/.test(text.charAt(wanted.length)));
-            });
+            return /not/.test(test.name) !== (test.values || ['']).some(function (value) { return meets(text, value, test); });
         }
         return test.quantifier === 'any' ? values.some(passes) : (values.length > 0 ? values : ['']).every(passes);
     }
-    function valuesOf(node, path, where) {
-        if (!where || where.length === 0)
-            return find(node, path).map(function (item) { return item === undefined ? '' : textOf(%1); });
+    function meets(text, value, test) {
+        var wanted = String(value), isNumber = text.charAt(0) === '\ufdd4';
+        text = text.slice(isNumber ? 1 : 0);
+%1    }
+    function wholeOf(text) {
+        return text.replace(/\ufdd1/g, '^').replace(/\ufdd2/g, '&');
+    }
+)";
+
+const char matchingScript[] = R"(        if (/match/.test(test.name))
+            return leadingParts(text).some(function (part) { return new RegExp(wanted, test.anyCase ? 'im' : 'm').test(part); });
+)";
+
+const char orderingScript[] = R"(        if (/[<>]/.test(test.name))
+            return leadingParts(text).some(function (part) { return isInOrder(part, test.name, wanted); });
+)";
+
+const char foldingScript[] = R"(        if (test.anyCase) {
+            text = folded(text);
+            wanted = folded(wanted);
+        }
+)";
+
+const char containingScript[] = R"(        if (/contain/.test(test.name))
+            return wholeOf(text).indexOf(wanted) >= 0;
+)";
+
+const char startingScript[] = R"(        if (/start/.test(test.name))
+            return wholeOf(text).lastIndexOf(wanted, 0) === 0;
+)";
+
+const char endingScript[] = R"(        if (/end/.test(test.name))
+            return leadingParts(text).some(function (part) { return part.substring(part.length - wanted.length) === wanted; });
+)";
+
+const char exactScript[] = R"(        if (/exactly/.test(test.name))
+            return leadingParts(text).indexOf(wanted) >= 0;
+)";
+
+const char equalityScript[] = R"(        if (isNumber && /^-?\d+\.\d+$/.test(wanted))
+            return text === wanted.replace(/\.?0+$/, '');
+        var whole = wholeOf(text);
+        return whole === wanted || (typeof value === 'number' && whole !== '' && Number(whole) === value)
+            || (wanted !== '' && whole.lastIndexOf(wanted, 0) === 0 && /[\ufdd1\ufdd2]/.test(text.charAt(wanted.length)));
+)";
+
+const char leadingPartsScript[] = R"(    function leadingParts(text) {
+        for (var whole = wholeOf(text), parts = [whole], mark = /[\ufdd1\ufdd2]/g, found; (found = mark.exec(text)); )
+            parts.push(whole.slice(0, found.index));
+        return parts;
+    }
+)";
+
+// Unicode's simple case folding: no letter becomes two, and the dotless i stays apart.
+const char foldedScript[] = R"(    function folded(text) {
+        if (!/[\u0080-\uffff]/.test(text))
+            return text.toLowerCase();
+        return text.replace(/[A-Z]+|[\ud800-\udbff][\udc00-\udfff]|[\u0080-\u0130\u0132-\uffff]/g, function (letter) {
+            var upper = letter.toUpperCase(), lower = (upper.length === letter.length ? upper : letter).toLowerCase();
+            return lower.length === letter.length ? lower : letter;
+        });
+    }
+)";
+
+// This is patternOfComparison(). Numbers are compared by their digits, which a double can lose.
+const char inOrderScript[] = R"(    function isInOrder(text, name, bound) {
+        var sign = /</.test(name) ? -1 : 1, takesEqual = /=/.test(name), order;
+        var digits = /^\d{4}-\d\d(-\d\d)?$/.test(bound) ? bound.replace(/-/g, '') : bound;
+        var isYear = /^(19|20)\d\d(0[1-9]|1[0-2])?$/.test(digits);
+        if (isDate(digits) || (isYear && (digits !== bound || /^(19|20)\d\d-?(0[1-9]|1[0-2])/.test(text)))) {
+            order = orderOfDate(text, digits);
+        } else if (/^[-+]?(\d+\.?\d*|\.\d+)$/.test(bound)) {
+            var number = /^[\t-\r\x20]*([<>]?)(=?)\^?[\t-\r\x20]*([-+]?(\d+(\.\d*)?|\.\d+))[\t-\r\x20]*$/.exec(text);
+            if (!number || (number[1] && name.indexOf(number[1]) < 0))
+                return false;
+            order = orderOfNumber(partsOfNumber(number[3]), partsOfNumber(bound));
+            takesEqual = takesEqual || (number[1] !== '' && number[2] === '');
+        } else {
+            throw 'A condition compares a field with "' + bound + '", which is neither a number nor a date.';
+        }
+        return order * sign > 0 || (order === 0 && takesEqual);
+    }
+    function isDate(digits) {
+        var day = /^(?!0000)(\d{4})(\d\d)(\d\d)(\d\d){0,3}$/.exec(digits);
+        return day !== null && new Date(Date.UTC(2000 + day[1] % 400, day[2] - 1, Number(day[3]))).getUTCMonth() === day[2] - 1;
+    }
+    function orderOfDate(text, digits) {
+        if (!/^(\d\d){2,7}([.+-]|$)/.test(text))
+            return NaN;
+        for (var n = 0, at = 0, marks = {4: '-', 6: '-', 8: 'T', 10: ':', 12: ':'}; n < digits.length; n++, at++) {
+            at += text.charAt(at).toUpperCase() === marks[n] ? 1 : 0;
+            if (text.charAt(at) !== digits.charAt(n))
+                return /\d/.test(text.charAt(at)) ? text.charAt(at) - digits.charAt(n) : NaN;
+        }
+        return 0;
+    }
+    function partsOfNumber(text) {
+        var parts = text.replace(/^[-+]?0*/, '').split('.'), digits = parts[0] + (parts[1] || '').replace(/0+$/, '');
+        return {sign: digits === '' ? 0 : text.charAt(0) === '-' ? -1 : 1, size: parts[0].length, digits: digits};
+    }
+    function orderOfNumber(one, other) {
+        return one.sign - other.sign || one.sign * (one.size - other.size || (one.digits > other.digits) - (one.digits < other.digits));
+    }
+)";
+
+// %1 is the content of `item`, and %2 is empty or the selectingScript.
+const char valuesScript[] = R"(    function valuesOf(node, path, where) {
+%2        return find(node, path).map(function (item) { return item === undefined ? '' : textOf(%1); });
+    }
+)";
+
+const char selectingScript[] = R"(        if (where && where.length > 0)
+            return selectedValues(node, path, where);
+)";
+
+// A missing field has one empty repetition, but a missing segment or item is never selected.
+const char selectedValuesScript[] = R"(    function selectedValues(node, path, where) {
         var end = path.length - where[0].up, last = typeof path[end - 1] === 'number' ? end - 2 : end - 1;
         var start = /^\w+\.\d+$/.test(path[last]) ? last : end, values = [];
         var here = where.filter(function (test) { return test.up === where[0].up; });
@@ -145,10 +253,7 @@ const char findInJsonScript[] = R"(    function find(node, path) {
 )";
 
 const char findInTableScript[] =
-    "    function find(node, path) { return Mapping.inbound.findAll(node, path); }\n";
-
-// Ends an operand that is not a constant. It can contain anything else.
-const QString operandEnd = u" /* end */)"_s;
+    "    function find(node, path) { return MappingTable.inbound.findAll(node, path); }\n";
 
 QString textFunctions(const Format &format)
 {
@@ -180,79 +285,114 @@ QString findFunctions(const Format &format)
     return elements.arg(u"named(node, path[0])"_s) + QLatin1String(findColumnsScript);
 }
 
-// Returns the number of keys that the last `up` parts of `field` have in a script.
-qsizetype keyCount(const Path &field, size_t up)
+// Returns `holds()` and what it calls for `tests`, or for any test if there are none.
+QString testingFunctions(const std::vector<TestCode> &tests)
 {
-    qsizetype count = 0;
-    for (auto part = field.end() - qsizetype(std::min(up, field.size())); part != field.end();
-         ++part)
-        count += (part->name.isEmpty() ? 0 : 1) + (part->index >= 0 ? 1 : 0);
-    return count;
+    using enum ConditionTest;
+    const auto uses = [&tests](auto isWanted) {
+        return tests.empty() || std::ranges::any_of(tests, isWanted);
+    };
+    const auto has = [&uses](ConditionTest wanted) {
+        return uses([wanted](const TestCode &each) { return positiveOf(each.test()) == wanted; });
+    };
+    const auto partIf = [](bool isNeeded, const char *script) {
+        return isNeeded ? QString::fromLatin1(script) : QString();
+    };
+    const bool orders = uses([](const TestCode &each) { return isOrdering(each.test()); });
+    const bool folds = uses([](const TestCode &each) {
+        return each.letterCase == LetterCase::Ignored && positiveOf(each.test()) != Matches;
+    });
+
+    // A pattern comes before the folding, which would turn \D into \d.
+    const QString comparisons = partIf(has(Matches), matchingScript)
+        + partIf(orders, orderingScript) + partIf(folds, foldingScript)
+        + partIf(has(Contains), containingScript) + partIf(has(StartsWith), startingScript)
+        + partIf(has(EndsWith), endingScript) + partIf(has(Exactly), exactScript)
+        + partIf(has(OneOf), equalityScript);
+    return QString::fromLatin1(testingScript).arg(comparisons)
+        + partIf(comparisons.contains(u"leadingParts"), leadingPartsScript)
+        + partIf(folds, foldedScript) + partIf(orders, inOrderScript);
+}
+
+QString operandCode(const QString &expression, ConditionTest test)
+{
+    const std::optional<QString> text = constantIn(expression);
+    if (!text)
+        return u"(%1)"_s.arg(expression.trimmed());
+    if (positiveOf(test) != ConditionTest::Matches)
+        return literal(*text);
+    const Result<QString> pattern = scriptPatternOf(*text);
+    return literal(pattern ? *pattern : *text);
 }
 
 QString testMembers(const TestCode &test)
 {
     QStringList operands;
-    for (const QString &expression : test.operands) {
-        const std::optional<QString> text = constantIn(expression);
-        operands << (text ? literal(*text) : QString(u'(' + expression.trimmed() + operandEnd));
-    }
-    const QString members = u"quantifier: '%1', name: '%2'"_s.arg(
+    for (const QString &expression : test.operands)
+        operands << operandCode(expression, test.test());
+    QString members = u"quantifier: '%1', name: '%2'"_s.arg(
         test.quantifier == Quantifier::Every ? u"every"_s : u"any"_s, test.name);
-    return operands.isEmpty() ? members
-                              : u"%1, values: [%2]"_s.arg(members, operands.join(u", "_s));
-}
-
-void readTestMembers(TextCursor &text, TestCode &test)
-{
-    text.skip(u"quantifier: ");
-    test.quantifier = text.string() == u"every" ? Quantifier::Every : Quantifier::Any;
-    text.skip(u", name: ");
-    test.name = text.string().value_or(QString());
-    for (bool hasMore = text.skip(u", values: ["); hasMore; hasMore = text.skip(u", ")) {
-        if (const std::optional<QString> constant = text.string()) {
-            test.operands << literal(*constant);
-        } else if (text.skip(u"(")) {
-            test.operands << text.rest().section(operandEnd, 0, 0);
-            text.skip(QString(test.operands.last() + operandEnd));
-        }
-    }
-    text.skip(u"]");
-    text.skip(u"}");
+    if (!operands.isEmpty())
+        members += u", values: [%1]"_s.arg(operands.join(u", "_s));
+    if (test.letterCase == LetterCase::Ignored && dependsOnLetterCase(test.test()))
+        members += u", anyCase: true"_s;
+    return members;
 }
 
 } // namespace
 
-QString conditionFunctions(const Format &format, CodeHost host)
+ConditionTest TestCode::test() const
+{
+    const QString words = name.endsWith(u" empty") ? name.section(u' ', 0, -2) : name;
+    for (int number = 0; number <= int(ConditionTest::NotAtLeast); ++number) {
+        if (conditionTestText(ConditionTest(number)) == words)
+            return ConditionTest(number);
+    }
+    return ConditionTest::OneOf;
+}
+
+QString conditionFunctions(const Format &format, CodeHost host, const std::vector<TestCode> &tests)
 {
     // The functions of a table find the place of a JSON value, and not the value itself.
     const bool isInTable = host == CodeHost::Table;
     const bool findsPlaces = isInTable && format.kind == Format::Kind::Json;
-    return QString::fromLatin1(testingScript)
-               .arg(findsPlaces ? u"item.owner[item.key]"_s : u"item"_s)
+    const bool selects = tests.size() != 1;
+    return testingFunctions(tests)
+        + QString::fromLatin1(valuesScript)
+              .arg(findsPlaces ? u"item.owner[item.key]"_s : u"item"_s,
+                   QLatin1String(selects ? selectingScript : ""))
+        + QLatin1String(selects ? selectedValuesScript : "")
         + (isInTable ? QString::fromLatin1(findInTableScript) : findFunctions(format))
         + textFunctions(format);
 }
 
-TestCode constantTest(Quantifier quantifier, ConditionTest test, const QStringList &values)
+TestCode constantTest(Quantifier quantifier, ConditionTest test, const QStringList &values,
+                      LetterCase letterCase)
 {
-    TestCode code{quantifier, conditionTestText(test)};
+    TestCode code{
+        .quantifier = quantifier, .name = conditionTestText(test), .letterCase = letterCase};
     for (const QString &value : values)
         code.operands << literal(value);
     return code;
 }
 
-Qualifier qualifierOf(const TestCode &test)
+Result<void> checkTest(const TestCode &test)
 {
-    Qualifier qualifier{.up = test.up, .key = test.key, .quantifier = test.quantifier};
-    using enum ConditionTest;
-    for (const ConditionTest known : {OneOf, NoneOf, Contains, ContainsNone}) {
-        if (conditionTestText(known) == test.name)
-            qualifier.test = known;
+    if (isOrdering(test.test()) && test.operands.size() != 1)
+        return Error{ErrorCode::Invalid, u"< and > compare with one number or date."_s};
+
+    for (const QString &operand : test.operands) {
+        const std::optional<QString> text = constantIn(operand);
+        if (text && positiveOf(test.test()) == ConditionTest::Matches)
+            RETURN_IF_ERROR(scriptPatternOf(*text));
+        if (text && isOrdering(test.test())
+            && !patternOfComparison(positiveOf(test.test()), *text)) {
+            return Error{ErrorCode::Invalid,
+                         u"%1 is neither a number such as 6.5 nor a date such as 20260302 or "
+                         "202603020930."_s.arg(quotedConstant(*text))};
+        }
     }
-    for (const QString &operand : test.operands)
-        qualifier.values << constantIn(operand).value_or(QString());
-    return qualifier;
+    return {};
 }
 
 QString testCode(const TestCode &test)
@@ -264,51 +404,19 @@ QString selectionsCode(const Path &field, const std::vector<TestCode> &selection
 {
     QStringList objects;
     for (const TestCode &test : selections) {
-        objects << u"{up: %1, key: [%2], %3}"_s.arg(QString::number(keyCount(field, test.up)),
+        objects << u"{up: %1, key: [%2], %3}"_s.arg(QString::number(scriptKeyCount(field, test.up)),
                                                     pathKeys(test.key), testMembers(test));
     }
     return objects.isEmpty() ? QString() : u", [%1]"_s.arg(objects.join(u", "_s));
 }
 
-TestCode readTestCode(TextCursor &text)
+qsizetype scriptKeyCount(const Path &field, size_t up)
 {
-    TestCode test;
-    text.skip(u"{");
-    readTestMembers(text, test);
-    return test;
-}
-
-std::vector<TestCode> readSelectionsCode(TextCursor &text, const Path &field)
-{
-    std::vector<TestCode> selections;
-    for (bool hasMore = text.skip(u", [{up: "); hasMore; hasMore = text.skip(u", {up: ")) {
-        TestCode &test = selections.emplace_back();
-        const int keys = text.word().toInt();
-        while (test.up < field.size() && keyCount(field, test.up) < keys)
-            ++test.up;
-        text.skip(u", key: [");
-        test.key = readPathKeys(text);
-        text.skip(u", ");
-        readTestMembers(text, test);
-    }
-    text.skip(u"]");
-    return selections;
-}
-
-Path readPathKeys(TextCursor &text)
-{
-    Path path;
-    do {
-        if (const std::optional<QString> name = text.string()) {
-            path.push_back({*name});
-        } else if (const QString number = text.word(); !number.isEmpty()) {
-            if (path.empty() || path.back().index >= 0)
-                path.emplace_back();
-            path.back().index = number.toInt();
-        }
-    } while (text.skip(u", "));
-    text.skip(u"]");
-    return path;
+    qsizetype count = 0;
+    for (auto part = field.end() - qsizetype(std::min(up, field.size())); part != field.end();
+         ++part)
+        count += (part->name.isEmpty() ? 0 : 1) + (part->index >= 0 ? 1 : 0);
+    return count;
 }
 
 std::optional<QString> constantIn(const QString &expression)

@@ -3,9 +3,10 @@
 
 #include "engine/authoring/mapping/condition_code.h"
 #include "engine/authoring/mapping/conditions.h"
-#include "engine/authoring/mapping/former_rule_code.h"
+#include "engine/authoring/mapping/migration/earlier_rules.h"
 #include "engine/authoring/mapping/row_text.h"
 #include "engine/authoring/mapping/row_writer.h"
+#include "engine/authoring/mapping/stored_data.h"
 #include "engine/base/literals.h"
 
 #include <QRegularExpression>
@@ -16,122 +17,169 @@ namespace millrace::authoring::mapping {
 
 namespace {
 
-// Each Condition of a Rule Builder, with its operator in a label and in the code.
-struct RuleCondition
+// A Condition of a Rule Builder.
+struct BuilderCondition
 {
     const char *name;
     ConditionTest test;
-    const char16_t *words;
     bool hasValues;
 };
 
-constexpr RuleCondition ruleConditions[] = {
-    {"EXISTS", ConditionTest::NoneOf, u"is not empty", false},
-    {"NOT_EXIST", ConditionTest::OneOf, u"is empty", false},
-    {"EQUALS", ConditionTest::OneOf, u"is", true},
-    {"NOT_EQUAL", ConditionTest::NoneOf, u"is not", true},
-    {"CONTAINS", ConditionTest::Contains, u"contains", true},
-    {"NOT_CONTAIN", ConditionTest::ContainsNone, u"does not contain", true}};
+constexpr BuilderCondition builderConditions[] = {
+    {"EXISTS", ConditionTest::NoneOf, false},
+    {"NOT_EXIST", ConditionTest::OneOf, false},
+    {"EQUALS", ConditionTest::OneOf, true},
+    {"NOT_EQUAL", ConditionTest::NoneOf, true},
+    {"CONTAINS", ConditionTest::Contains, true},
+    {"NOT_CONTAIN", ConditionTest::ContainsNone, true}};
 
-template<typename Predicate>
-const RuleCondition &ruleConditionThat(Predicate isWanted)
+bool lacksValues(const FieldTest &test)
 {
-    const auto *found = std::ranges::find_if(ruleConditions, isWanted);
-    return found == std::end(ruleConditions) ? ruleConditions[0] : *found;
-}
-
-const RuleCondition &ruleConditionOf(const FieldTest &test)
-{
-    return ruleConditionThat(
-        [&](const RuleCondition &each) { return test.condition == each.name; });
+    return test.values.isEmpty() && test.test <= ConditionTest::NoneOf;
 }
 
 TestCode codeOfTest(const FieldTest &test)
 {
-    const RuleCondition &condition = ruleConditionOf(test);
-    return {test.quantifier, QString::fromUtf16(condition.words),
-            condition.hasValues ? test.values : QStringList()};
-}
-
-FieldTest testOfCode(const Path &field, const TestCode &code)
-{
-    const RuleCondition &condition = ruleConditionThat(
-        [&code](const RuleCondition &each) { return code.name == each.words; });
-    return {field, condition.name, code.operands, code.quantifier};
+    return {.quantifier = test.quantifier,
+            .name = conditionTestText(test.test) + (lacksValues(test) ? u" empty"_s : QString()),
+            .operands = test.values,
+            .letterCase = test.letterCase};
 }
 
 // The code begins with the label in a comment, for OIE's editor and for errors. See
 // readScriptElements().
 const QString labelStart = u"(function () { /* Condition: "_s;
-const QString labelEnd = u" */"_s;
-const QString oneValueRemark = u" /* One value is expected. */"_s;
-const QString testedStart = u"var tested = valuesOf(msg, ["_s;
-const QString verdictStart = u"return holds(tested, "_s;
 
-QString codeAfterLabel(const FieldRule &rule)
+QString statementsOfRule(const FieldRule &rule)
 {
     const Path &field = rule.test.field;
-    std::vector<TestCode> selections;
+    std::vector<TestCode> tests{codeOfTest(rule.test)};
     for (const FieldTest &key : rule.where) {
         const size_t length = selectedLength(field, key.field, rule.format);
-        TestCode &code = selections.emplace_back(codeOfTest(key));
+        TestCode &code = tests.emplace_back(codeOfTest(key));
         code.up = field.size() - length;
         code.key = {key.field.begin() + qsizetype(length), key.field.end()};
     }
-    return u"%1\n    %2%3]%4);\n    %5%6);\n%7})()"_s.arg(
-        rule.expectsSeveral ? QString() : oneValueRemark, testedStart, pathKeys(field),
-        selectionsCode(field, selections), verdictStart, testCode(codeOfTest(rule.test)),
-        conditionFunctions(rule.format, CodeHost::Rule));
+    return u"    var tested = valuesOf(msg, [%1]%2);\n    return holds(tested, %3);\n%4"_s.arg(
+        pathKeys(field), selectionsCode(field, {tests.begin() + 1, tests.end()}),
+        testCode(tests.front()), conditionFunctions(rule.format, CodeHost::Rule, tests));
 }
 
-// Returns whether a constant of `test` matches `characters`.
-bool hasConstantWith(const FieldTest &test, const QRegularExpression &characters)
+// The formats that a rule tells apart, with their names in its data.
+const std::vector<std::pair<QString, Format>> &formatsOfRules()
 {
-    return ruleConditionOf(test).hasValues
-        && std::ranges::any_of(test.values, [&characters](const QString &value) {
-               return constantIn(value).value_or(QString()).contains(characters);
-           });
+    using enum Format::Kind;
+    static const std::vector<std::pair<QString, Format>> all{
+        {u"hl7"_s, {Hl7}},
+        {u"xml"_s, {Xml}},
+        {u"json"_s, {Json}},
+        {u"csv"_s, {Csv}},
+        {u"csvWithHeader"_s, {.kind = Csv, .hasHeader = true}},
+        {u"segments"_s, {.kind = Xml, .records = RecordLayout::Segments}}};
+    return all;
 }
 
-// Returns whether a test of the Former meaning has a delimiter, which escaped text never contains.
-bool comparesDelimiter(const FieldTest &test)
+QString ruleFormatName(const Format &format)
 {
-    static const QRegularExpression delimiter(uR"([|^~&\n])"_s);
-    return hasConstantWith(test, delimiter);
+    const auto hasSegments = [](const Format &each) {
+        return each.kind == Format::Kind::Xml && each.records == RecordLayout::Segments;
+    };
+    for (const auto &[name, known] : formatsOfRules()) {
+        if (known.kind == format.kind && hasSegments(known) == hasSegments(format)
+            && (format.kind != Format::Kind::Csv || known.hasHeader == format.hasHeader))
+            return name;
+    }
+    return u"csv"_s; // Its code reads any elements by their names.
 }
 
-// Returns whether the empty text passes `test`, as far as its constants tell.
-bool passesWithoutValue(const FieldTest &test)
+QJsonObject dataOfFieldTest(const FieldTest &test)
 {
-    const WrittenComparison comparison = test.comparison();
-    const bool isNegated = comparison.test == ConditionTest::NoneOf
-        || comparison.test == ConditionTest::ContainsNone;
-    const bool hasEmpty = comparison.values.empty()
-        || std::ranges::count(comparison.values, ComparedValue()) > 0;
-    return hasEmpty != isNegated;
+    QJsonObject data{{u"field"_s, pathData(test.field)}, {u"test"_s, conditionTestText(test.test)}};
+    if (!test.values.isEmpty())
+        data.insert(u"values"_s, QJsonArray::fromStringList(test.values));
+    if (test.quantifier == Quantifier::Every)
+        data.insert(u"every"_s, true);
+    if (test.letterCase == LetterCase::Ignored)
+        data.insert(u"anyCase"_s, true);
+    return data;
+}
+
+FieldTest fieldTestOfData(const QJsonObject &data)
+{
+    return {pathOfData(data[u"field"]), TestCode{.name = data[u"test"].toString()}.test(),
+            data[u"values"].toVariant().toStringList(),
+            data[u"every"].toBool() ? Quantifier::Every : Quantifier::Any,
+            data[u"anyCase"].toBool() ? LetterCase::Ignored : LetterCase::Respected};
+}
+
+QJsonObject dataOfRule(const FieldRule &rule)
+{
+    QJsonObject data = dataOfFieldTest(rule.test);
+    data.insert(u"format"_s, ruleFormatName(rule.format));
+    QJsonArray where;
+    for (const FieldTest &key : rule.where)
+        where.append(dataOfFieldTest(key));
+    if (!where.isEmpty())
+        data.insert(u"where"_s, where);
+    if (!rule.expectsSeveral)
+        data.insert(u"oneValue"_s, true);
+    return data;
+}
+
+std::optional<FieldRule> ruleOfData(const QJsonObject &data)
+{
+    FieldRule rule{.test = fieldTestOfData(data), .expectsSeveral = !data[u"oneValue"].toBool()};
+    for (const QJsonValue key : data[u"where"].toArray())
+        rule.where.push_back(fieldTestOfData(key.toObject()));
+    for (const auto &[name, format] : formatsOfRules()) {
+        rule.format = format;
+        if (data[u"format"] == name && !rule.test.field.empty())
+            return rule;
+    }
+    return std::nullopt;
 }
 
 } // namespace
 
 FieldTest FieldTest::of(const Path &field, const WrittenComparison &comparison)
 {
-    const bool hasValues = !comparison.testsEmptiness();
-    const RuleCondition &condition = ruleConditionThat([&](const RuleCondition &each) {
-        return each.test == comparison.test && each.hasValues == hasValues;
-    });
     FieldTest test{
-        field, condition.name, {}, comparison.quantifier.value_or(comparison.usualQuantifier())};
-    for (size_t at = 0; hasValues && at < comparison.values.size(); ++at)
-        test.values << comparedValueCode(comparison.values[at]);
+        field, comparison.test, {}, comparison.quantifier.value_or(comparison.usualQuantifier())};
+    if (comparison.testsEmptiness())
+        return test;
+    for (const ComparedValue &value : comparison.values)
+        test.values << comparedValueCode(value);
+    if (dependsOnLetterCase(comparison.test))
+        test.letterCase = comparison.letterCase;
     return test;
+}
+
+FieldTest FieldTest::ofBuilder(const Path &field, const PropertyTree &step)
+{
+    FieldTest test{field};
+    for (const BuilderCondition &known : builderConditions) {
+        if (step.value("condition").trimmed() == known.name)
+            test = {field, known.test, known.hasValues ? comparedValuesOf(step) : QStringList()};
+    }
+    test.quantifier = test.usualQuantifier();
+    return test;
+}
+
+QByteArray FieldTest::builderCondition() const
+{
+    for (const BuilderCondition &known : builderConditions) {
+        if (known.test == test && known.hasValues != lacksValues(*this)
+            && letterCase == LetterCase::Respected)
+            return known.name;
+    }
+    return {};
 }
 
 WrittenComparison FieldTest::comparison() const
 {
-    const RuleCondition &known = ruleConditionOf(*this);
-    WrittenComparison written{{}, known.test};
-    for (qsizetype at = 0; known.hasValues && at < values.size(); ++at)
-        written.values.push_back(comparedValueIn(values[at]));
+    WrittenComparison written{.field = {}, .test = test, .letterCase = letterCase};
+    for (const QString &value : values)
+        written.values.push_back(comparedValueIn(value));
     return written;
 }
 
@@ -142,33 +190,29 @@ Quantifier FieldTest::usualQuantifier() const
 
 bool FieldTest::comparesPlainCodes() const
 {
-    static const QRegularExpression special(uR"([|^~\\&\n])"_s);
-    const auto isText = [](const QString &value) {
-        return !constantIn(value).value_or(QString()).isEmpty();
+    static const QRegularExpression code(uR"(\A[^|^~\\&\n]+\z)"_s);
+    const auto isCode = [](const QString &value) {
+        return constantIn(value).value_or(QString()).contains(code);
     };
-    return condition.contains("EQUAL") && !values.isEmpty() && std::ranges::all_of(values, isText)
-        && !hasConstantWith(*this, special);
+    return builderCondition().contains("EQUAL") && std::ranges::all_of(values, isCode);
+}
+
+FieldTest FieldTest::onEscapedFirstText() const
+{
+    if (comparesPlainCodes())
+        return *this;
+    return {firstTextOf(field, Format::Kind::Hl7), test, withoutHl7Escapes(values), quantifier,
+            letterCase};
+}
+
+Result<void> FieldTest::check() const
+{
+    return checkTest(codeOfTest(*this));
 }
 
 QString FieldRule::nameOf(const Path &field) const
 {
     return testedFieldText(field, format);
-}
-
-FieldRule FieldRule::updated() const
-{
-    FieldRule rule = *this;
-    rule.meaning = Meaning::Current;
-    const auto update = [this](FieldTest &each) {
-        if (meaning == Meaning::Current || format.kind != Format::Kind::Hl7
-            || each.comparesPlainCodes())
-            return;
-        each.field = firstTextOf(each.field, format.kind);
-        each.values = withoutHl7Escapes(each.values);
-    };
-    update(rule.test);
-    std::ranges::for_each(rule.where, update);
-    return rule;
 }
 
 WrittenCondition FieldRule::written() const
@@ -181,66 +225,31 @@ WrittenCondition FieldRule::written() const
         return comparison;
     };
 
-    const FieldRule rule = updated();
-    WrittenCondition condition{comparisonOf(rule.test, expectsSeveral)};
-    for (const FieldTest &key : rule.where)
+    WrittenCondition condition{comparisonOf(test, expectsSeveral)};
+    for (const FieldTest &key : where)
         condition.where.push_back(comparisonOf(key, false));
     return condition;
 }
 
 QString FieldRule::label() const
 {
-    return conditionLabel(written()) + remark();
-}
-
-QString FieldRule::remark() const
-{
-    QString text;
-    if (meaning == Meaning::Current)
-        return text;
-
-    if (format.kind == Format::Kind::Hl7
-        && (comparesDelimiter(test) || std::ranges::any_of(where, comparesDelimiter)))
-        text += u" (without unescaping)"_s;
-    if (!where.empty() && test.quantifier == Quantifier::Any && passesWithoutValue(test))
-        text += u" (or nothing is selected)"_s;
-    return text;
+    return conditionLabel(written());
 }
 
 QString fieldRuleCode(const FieldRule &rule)
 {
-    if (rule.meaning == Meaning::Former)
-        return formerRuleCode(rule);
-    return labelStart + rule.label().simplified().replace(u"*/"_s, u"*\\/"_s) + labelEnd
-        + codeAfterLabel(rule);
+    const QString start = labelStart + rule.label().simplified().replace(u"*/"_s, u"*\\/"_s)
+        + u" */\n"_s + statementsOfRule(rule);
+    const QString end = u"})()"_s;
+    return start + u"    "_s + dataComment(dataOfRule(rule), start + end) + u'\n' + end;
 }
 
 std::optional<FieldRule> readFieldRule(const QString &code)
 {
-    if (!code.startsWith(labelStart))
-        return readFormerRule(code);
-
-    const QString rest = code.section(labelEnd, 1);
-    FieldRule rule{.expectsSeveral = !rest.startsWith(oneValueRemark)};
-    TextCursor text(rest.section(testedStart, 1));
-    const Path field = readPathKeys(text);
-    for (const TestCode &selection : readSelectionsCode(text, field)) {
-        Path key = firstParts(field, field.size() - selection.up);
-        key.insert(key.end(), selection.key.begin(), selection.key.end());
-        rule.where.push_back(testOfCode(key, selection));
-    }
-    text = TextCursor(text.rest().section(verdictStart, 1));
-    rule.test = testOfCode(field, readTestCode(text));
-
-    using enum Format::Kind;
-    for (const Format &format :
-         {Format{Hl7}, Format{Xml}, Format{.kind = Xml, .records = RecordLayout::Segments},
-          Format{Json}, Format{Csv}, Format{.kind = Csv, .hasHeader = true}}) {
-        rule.format = format;
-        if (!field.empty() && codeAfterLabel(rule).simplified() == rest.simplified())
-            return rule;
-    }
-    return std::nullopt;
+    if (!code.startsWith(u"(function"))
+        return std::nullopt;
+    const std::optional<QJsonObject> data = storedDataIn(code);
+    return data ? ruleOfData(*data) : readEarlierRule(code);
 }
 
 void setFieldRule(PropertyTree &step, const FieldRule &rule)

@@ -3,22 +3,30 @@
 
 /// \file
 /// A condition on all values of a field. A Rule Builder or Destination Set Filter stores it as a
-/// self-contained expression in its Field, which it compares with `true`. Reentrant.
+/// self-contained expression in its Field, which it compares with `true`. A comment in that code
+/// has the rule as data. Reentrant.
 
 #include "engine/authoring/mapping/table.h"
+#include "engine/base/result.h"
 
 namespace millrace::authoring::mapping {
 
-/// Compares the values of a field, like a Rule Builder.
+/// Compares the values of a field.
 struct FieldTest
 {
     Path field; ///< A part without an index stands for all items.
-    QByteArray condition = "EXISTS"; ///< As a Rule Builder names it.
-    QStringList values = {}; ///< JavaScript expressions.
+    ConditionTest test = ConditionTest::NoneOf;
+    QStringList values = {}; ///< JavaScript expressions. None stand for the empty text.
     Quantifier quantifier = Quantifier::Any;
+    LetterCase letterCase = LetterCase::Respected;
 
     /// Returns the test of `field` that `comparison` describes.
     static FieldTest of(const Path &field, const WrittenComparison &comparison);
+    /// Returns the test of `field` with the Condition and Values of `step`, which is a Rule Builder
+    /// or Destination Set Filter.
+    static FieldTest ofBuilder(const Path &field, const PropertyTree &step);
+    /// Returns the Condition of such a step, or an empty string if it has none for this test.
+    QByteArray builderCondition() const;
     /// Returns the test in the words of a label, without a field or a quantifier.
     WrittenComparison comparison() const;
     /// Returns WrittenComparison::usualQuantifier() for this condition.
@@ -26,6 +34,11 @@ struct FieldTest
     /// Returns whether it compares with constants that have no parts and need no escaping. Only
     /// the first text of an HL7 value can then decide.
     bool comparesPlainCodes() const;
+    /// Returns the test that does what this one would to the first text of an HL7 value, without
+    /// unescaping. That is what plain E4X compares.
+    FieldTest onEscapedFirstText() const;
+    /// Fails like checkTest().
+    Result<void> check() const;
 
     bool operator==(const FieldTest &) const = default;
 };
@@ -39,23 +52,20 @@ struct FieldRule
     /// outermost comes first.
     std::vector<FieldTest> where = {};
     bool expectsSeveral = true; ///< Otherwise, its text leaves the quantifier out.
-    Meaning meaning = Meaning::Current;
 
     /// Returns the name of `field` as the table and the search have it.
     QString nameOf(const Path &field) const;
-    /// Returns the nearest rule of the Current meaning: it names the parts that this one reads.
-    FieldRule updated() const;
-    /// Returns updated() in the words of a label.
+    /// Returns the rule in the words of a label.
     WrittenCondition written() const;
-    /// Returns the label of written(), followed by remark().
     QString label() const;
-    /// Returns in parentheses how a rule of the Former meaning still differs from updated().
-    QString remark() const;
+
+    bool operator==(const FieldRule &) const = default;
 };
 
 /// Returns the expression for `rule`, which also runs on OIE.
 QString fieldRuleCode(const FieldRule &rule);
-/// Returns the rule for which fieldRuleCode() gives `code`, apart from white space.
+/// Returns the rule whose code this is, also that of an earlier version. Returns nothing if the
+/// code was edited, apart from its white space.
 std::optional<FieldRule> readFieldRule(const QString &code);
 
 /// Stores `rule` in the Field, Condition and Values of `step`.

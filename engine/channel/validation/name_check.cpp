@@ -142,6 +142,19 @@ std::vector<FormValue> formValues(const ScriptElement &element, const ProblemLoc
     return values;
 }
 
+// Returns whether `element` is a rule whose Field and Values are all string literals.
+bool comparesOnlyTexts(const ScriptElement &element)
+{
+    static const QRegularExpression literal(uR"(\A\s*(['"])(?:(?!\1)[^\\]|\\.)*+\1\s*\z)"_s);
+    const QByteArray kind = elementKind(element);
+    if (kind != "RuleBuilderRule" && kind != "DestinationSetFilterStep")
+        return false;
+    return element.properties.string("field").contains(literal)
+        && std::ranges::all_of(formValues(element, {}, {}), [](const FormValue &value) {
+               return QString::fromUtf8(value.text).contains(literal);
+           });
+}
+
 // Identifiers available to every script, besides those of isKnownFunction().
 bool isKnownWord(const QString &word)
 {
@@ -322,6 +335,13 @@ private:
     {
         for (FormValue &value : formValues(element, location, where))
             m_values.push_back(std::move(value));
+        if (comparesOnlyTexts(element)) {
+            ProblemLocation field = location;
+            field.field = "field";
+            m_report.add(
+                diagnostic("constant-condition/rule"_code, {element.properties.trimmed("field")}),
+                field, where);
+        }
         if (hasOwnScript(element)) {
             const Result<QByteArray> text = elementScript(element, m_services.scriptLimits.access);
             collectWords(text ? *text : QByteArray());

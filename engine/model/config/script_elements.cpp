@@ -35,7 +35,9 @@ QString displayName(const PropertyTree &element)
     if (!element.value("name").isEmpty() || !field.startsWith(start))
         return element.string("name");
 
-    static const QRegularExpression values(QStringLiteral(R"(( is| is not| contains?) ["'=$].*)"));
+    static const QRegularExpression values(
+        QStringLiteral(R"((?|( is| is not| contains?| with| match(?:es)?| exactly) ["'=$])"
+                       R"(|( [<>]=?) ).*)"));
     QByteArray label = field.mid(start.size(), field.indexOf(" */") - start.size());
     return QString::fromUtf8(label.replace("*\\/", "*/")).replace(values, QStringLiteral("\\1 …"));
 }

@@ -37,6 +37,9 @@ std::vector<DiagnosticType> scriptMistakes()
                     "itself."},
                    {"negation",
                     "! applies only to %1, and not to the comparison. Write != instead."},
+                   {"rule",
+                    "this tests the text %1 and no field, so it decides alike for every message. "
+                    "Choose a field."},
                    {"nan", "nothing equals NaN. Write isNaN(%1)."},
                    {"typeof", "typeof returns text. Write 'undefined' in quotes."}}},
         {.code = "date-part",

@@ -17,9 +17,6 @@ using ValueForms = ConditionSyntax::Values;
 // The apostrophe in O'Brien and the inch mark in 5" begin no quotation.
 const QString quotationPattern = uR"((?<![\p{L}\d])(?:"[^"]*"|'[^']*'))"_s;
 
-const QString noOrdering =
-    u"A condition cannot compare numbers or dates. Use JavaScript for that."_s;
-
 // Returns `text` with each quotation blanked out, so that a search finds only what is outside.
 QString withoutQuotations(QString text)
 {
@@ -103,11 +100,10 @@ Result<void> checkBareValue(const QString &value, const ConditionSyntax &syntax)
             u"%1 is a field, and a condition cannot compare two fields. For the text, type %2."_s
                 .arg(value, quoted));
     }
-    if (value.contains(ordering))
-        return unclearCondition((syntax.tests == ConditionSyntax::Tests::All
-                                     ? u"Compare numbers with < or >."_s
-                                     : noOrdering)
-                                + u" For the text, type %1."_s.arg(quoted));
+    if (value.contains(ordering)) {
+        return unclearCondition(
+            u"Compare numbers with < or >. For the text, type %1."_s.arg(quoted));
+    }
     if (isWord(value, u"null") || isWord(value, u"blank")) {
         return unclearCondition(u"For a field without a value, type empty. For HL7's null, type "
                                 "'\"\"'. For the word, type %1."_s.arg(quoted));
@@ -158,12 +154,10 @@ Result<ComparedValue> parseBareValue(const QString &value, const ConditionSyntax
 
     RETURN_IF_ERROR(checkBareValue(value, syntax));
     if (!isMeantAsScript(value) && value.contains(u'*')) {
-        const QString parts = syntax.tests == ConditionSyntax::Tests::All
-            ? u"\"starts with\", \"ends with\" or \"contains\""_s
-            : u"\"contains\""_s;
         return unclearCondition(
-            u"Here, * is no wildcard. For a part of a value, use %1. For the text, type %2."_s.arg(
-                parts, quotedConstant(value)));
+            u"Here, * is no wildcard. For a part of a value, use \"starts "
+            "with\", \"ends with\" or \"contains\". For the text, type %1."_s.arg(
+                quotedConstant(value)));
     }
     if (!isMeantAsScript(value))
         return ComparedValue{value};
@@ -235,22 +229,28 @@ std::optional<ComparisonStart> comparisonStartOf(const QString &text, const Cond
     return best;
 }
 
-// Case always matters to a rule, so `is exactly` adds nothing there.
-Result<ConditionTest> allowedTest(ConditionTest test, const ConditionSyntax &syntax)
+LetterCase takeLetterCase(QString &text)
 {
-    using enum ConditionTest;
-    if (syntax.tests == ConditionSyntax::Tests::All || test <= ContainsNone)
-        return test;
-    if (positiveOf(test) == Exactly)
-        return isNegative(test) ? NoneOf : OneOf;
-    return unclearCondition(isOrdering(test)
-                                ? noOrdering
-                                : u"Only a search can use \"%1\". Use JavaScript for that."_s.arg(
-                                      conditionTestText(positiveOf(test))));
+    const QString ending = u' ' + anyCaseWords.toString();
+    if (!withoutQuotations(text).endsWith(ending, Qt::CaseInsensitive))
+        return LetterCase::Respected;
+    text.chop(ending.size());
+    return LetterCase::Ignored;
 }
 
-Result<WrittenComparison> parseComparison(const QString &text, const ConditionSyntax &syntax)
+// A pattern has commas, brackets and stars of its own. Only quotation marks make a list of several.
+Result<std::vector<ComparedValue>> parsePatterns(const QString &text, const ConditionSyntax &syntax)
 {
+    const bool isSpecial = text.startsWith(u'"') || text.startsWith(u'\'') || text.startsWith(u'=')
+        || variableIn(text) || text.isEmpty();
+    if (isSpecial)
+        return parseComparedValues(text, syntax);
+    return std::vector<ComparedValue>{{text}};
+}
+
+Result<WrittenComparison> parseComparison(QString text, const ConditionSyntax &syntax)
+{
+    const LetterCase letterCase = takeLetterCase(text);
     const std::optional<ComparisonStart> start = comparisonStartOf(text, syntax);
     if (!start) {
         return unclearCondition(
@@ -259,11 +259,17 @@ Result<WrittenComparison> parseComparison(const QString &text, const ConditionSy
     }
 
     WrittenComparison found = start->comparison;
-    ASSIGN_OR_RETURN(found.test, allowedTest(found.test, syntax));
     QString values = text.mid(start->op.end).trimmed();
     if (start->op.endsWithIn() && values.startsWith(u'(') && values.endsWith(u')'))
         values = values.sliced(1).chopped(1);
-    ASSIGN_OR_RETURN(found.values, parseComparedValues(values, syntax));
+    ASSIGN_OR_RETURN(found.values,
+                     positiveOf(found.test) == ConditionTest::Matches
+                         ? parsePatterns(values, syntax)
+                         : parseComparedValues(values, syntax));
+    if (letterCase == LetterCase::Ignored && positiveOf(found.test) == ConditionTest::Exactly)
+        return unclearCondition(u"\"is exactly\" respects case. Type \"is\" to ignore it."_s);
+    if (dependsOnLetterCase(found.test) && !found.testsEmptiness())
+        found.letterCase = letterCase;
 
     const bool looksForPart = found.test >= ConditionTest::Contains
         && found.test <= ConditionTest::MatchesNone;
@@ -301,6 +307,9 @@ QString comparisonLabel(WrittenComparison comparison)
     else if (values.isEmpty())
         values = {quotedConstant({})};
     words << comparison.field << conditionTestText(comparison.test) << values.join(u", "_s);
+    if (comparison.letterCase == LetterCase::Ignored && dependsOnLetterCase(comparison.test)
+        && !comparison.testsEmptiness())
+        words << anyCaseWords.toString();
     return words.join(u' ');
 }
 

@@ -17,11 +17,10 @@
 namespace millrace {
 
 /// Which values of a field must pass a test.
-enum class Quantifier {
-    First, ///< It has no word. Only the loops of versions up to 1.4 have it.
-    Any,
-    Every,
-};
+enum class Quantifier { Any, Every };
+
+/// Whether a rule or row tells upper case from lower case. A search never does, except in Exactly.
+enum class LetterCase { Respected, Ignored };
 
 /// How a value is compared. `is empty` is OneOf with only the empty text. Each test is followed by
 /// its negation.
@@ -72,6 +71,15 @@ constexpr bool isOrdering(ConditionTest test)
     return test >= ConditionTest::Less;
 }
 
+/// Returns whether LetterCase makes a difference to `test`. Exactly always respects it.
+constexpr bool dependsOnLetterCase(ConditionTest test)
+{
+    return test < ConditionTest::Exactly;
+}
+
+/// Ends the text of a comparison that has LetterCase::Ignored.
+inline constexpr QStringView anyCaseWords = u"in any case";
+
 /// What a field is compared with.
 struct ComparedValue
 {
@@ -90,6 +98,7 @@ struct WrittenComparison
     ConditionTest test = ConditionTest::OneOf;
     std::vector<ComparedValue> values = {}; ///< None stand for the empty text.
     std::optional<Quantifier> quantifier = {}; ///< Nothing if the text leaves it out.
+    LetterCase letterCase = LetterCase::Respected; ///< The label of Ignored ends in "in any case".
 
     /// Returns whether the test is `is empty` or `is not empty`.
     bool testsEmptiness() const;
@@ -126,8 +135,6 @@ struct ConditionSyntax
     /// Returns whether a text is the name of a field. Such a value needs quotation marks.
     std::function<bool(const QString &)> isField = [](const QString &) { return false; };
     Values values = Values::Texts;
-    /// The code of rules and rows has only `is`, `contains` and their negations.
-    enum class Tests { OfRules, All } tests = Tests::OfRules;
 };
 
 /// Returns whether `text` has the form of a comparison, even if parseCondition() refuses it.

@@ -206,8 +206,10 @@ private:
 
     bool isPassedBy(const QString &text, const Test &test) const
     {
-        const bool isTrimmed = !m_condition.m_written.comparison.quantifier
-            && ignoresPadding(test.selector);
+        const WrittenComparison &tested = m_condition.m_written.comparison;
+        const bool isOfRule = tested.quantifier || tested.letterCase == LetterCase::Ignored
+            || test.comparison.letterCase == LetterCase::Ignored;
+        const bool isTrimmed = !isOfRule && ignoresPadding(test.selector);
         const QString value = isTrimmed ? text.trimmed() : text;
         if (test.comparison.test <= ConditionTest::ContainsNone)
             return passesComparison(value, test.comparison);

@@ -7,8 +7,9 @@
 namespace millrace {
 
 /// A condition of docs/reference/conditions.md in a search. It gives the same answer as the script
-/// of a rule, which condition_code.cpp writes, except that it ignores case, and without a
-/// quantifier also the padding of XML and ISA. Immutable and thread-safe.
+/// of a rule, which condition_code.cpp writes, except that it ignores case. With neither a
+/// quantifier nor "in any case", it also ignores the padding of XML and ISA. Immutable and
+/// thread-safe.
 class FieldCondition
 {
 public:

@@ -528,6 +528,7 @@ private:
             readValuesInParentheses(term, rules);
         else
             readValues(term, rules);
+        readLetterCase(term);
 
         static const QStringList withWildcards{u"="_s, u":"_s, u"!="_s, u"<>"_s};
         if (head.keyword)
@@ -541,6 +542,24 @@ private:
         }
         term.length = m_at - term.start;
         return term;
+    }
+
+    // The label of a rule can end like this.
+    void readLetterCase(SearchTerm &term)
+    {
+        const int start = afterSpaces(m_at);
+        if (!isWordAt(start, anyCaseWords))
+            return;
+        m_at = start + int(anyCaseWords.size());
+        WrittenComparison &comparison = term.condition.comparison;
+        if (positiveOf(comparison.test) == ConditionTest::Exactly) {
+            setProblem(term,
+                       {SearchTextTr::tr("“is exactly” respects case; write “is” to ignore it"),
+                        start, m_at - start});
+        }
+        if (term.kind == SearchTerm::Kind::Field && dependsOnLetterCase(comparison.test)
+            && !comparison.testsEmptiness())
+            comparison.letterCase = LetterCase::Ignored;
     }
 
     void readValuesInParentheses(SearchTerm &term, const ValueRules &rules)
@@ -607,7 +626,7 @@ private:
             const int next = afterSpaces(end);
             if (next == end || endsAt(next) || QStringView(u"(),").contains(charAt(next))
                 || isMinusAt(next) || isJointWordAt(next) || isWordAt(next, u"where")
-                || beginsOperandAt(next))
+                || isWordAt(next, anyCaseWords) || beginsOperandAt(next))
                 break;
             end = endOfWord(next, rules.commas);
         }

@@ -118,7 +118,7 @@ ConditionSyntax searchConditionSyntax()
         const Result<FieldSelector> path = FieldSelector::parse(name);
         return path && (path->syntax() != FieldSelector::Syntax::Hl7 || name == name.toUpper());
     };
-    return {.isField = isField, .tests = ConditionSyntax::Tests::All};
+    return {.isField = isField};
 }
 
 QString literalPattern(const QString &text, Hl7Escapes escapes)

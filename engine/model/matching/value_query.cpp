@@ -125,7 +125,8 @@ std::optional<FieldSelector> selectorFor(const WrittenCondition &condition)
         path = qualifiedPath(path, key.field, key.values.front().text);
     }
     const Result<FieldSelector> selector = FieldSelector::parse(path);
-    if (!selector || tested.quantifier || tested.test == ConditionTest::Contains)
+    const bool isOfRule = tested.quantifier || tested.letterCase == LetterCase::Ignored;
+    if (!selector || isOfRule || tested.test == ConditionTest::Contains)
         return std::nullopt;
 
     // An object is not empty although it has no text of its own, and 1.50 equals 1.5 in JSON.

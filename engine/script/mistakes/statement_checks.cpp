@@ -2,11 +2,29 @@
 // Checks statements without an effect, loops, and what a script returns.
 #include "engine/script/mistakes/checked_script.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 
 namespace millrace::mistakes {
 
 namespace {
+
+// A dragged field is guarded for reading: XMLList() turns a missing item into an empty list, which
+// belongs to no message. The list itself can be assigned to, unless the field repeats.
+QByteArray writablePath(QByteArrayView source)
+{
+    static const QRegularExpression firstPart(
+        QStringLiteral(R"(\AXMLList\((.*)\.children\(\)\[0\]\)\z)"));
+    static const QRegularExpression firstRepetition(
+        QStringLiteral(R"(\AXMLList\((.*\.\d+['"]\])\[0\]\))"));
+    static const QRegularExpression item(QStringLiteral(R"(\bXMLList\(([^()]*\])\))"));
+    QString path = QString::fromUtf8(source).replace(firstPart, QStringLiteral("\\1"));
+    path.replace(firstRepetition, QStringLiteral("(\\1[0] || \\1)"));
+    while (path.contains(item))
+        path.replace(item, QStringLiteral("\\1"));
+    return path.toUtf8();
+}
 
 bool onlyReturnsResult(const CheckedScript &script, const Node &call)
 {
@@ -41,7 +59,7 @@ void checkEffect(CheckedScript &script, const Node &statement)
              && script.isGlobal(node[0], "createSegment"))
         script.report(node, "no-effect/segment"_code, {node[1].source});
     else if (node.is(Kind::Assignment) && node[0].method() == "toString")
-        script.report(node, "assignment-to-call/text"_code, {node[0][0][0].source});
+        script.report(node, "assignment-to-call/text"_code, {writablePath(node[0][0][0].source)});
     else if (node.is(Kind::Assignment) && script.typeOf(node[0]) == Type::MapValue
              && node[0].is(Kind::Call))
         script.report(node, "assignment-to-call/map"_code, {node[0][1].source});

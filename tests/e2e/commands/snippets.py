@@ -116,6 +116,11 @@ CASES = {
     "Get the first or last segment": Case(first="GLU", last="WT"),
     "Add a segment at the end": appended("ZPI|1|MAIN\r"),
     "Insert a segment after another": Case({"X\rNTE": "X\rNTE|1||Checked by the laboratory\rNTE"}),
+    "Insert or replace a segment": [
+        Case({PID: PID + "ZPI|1|Checked\r"}),
+        Case({"ZPI|7|a^b|c": "ZPI|1|Checked"}, message=MSH + "ZPI|7|a^b|c\rZPI|8\r"),
+        Case(message=MSH, sent=MSH + "ZPI|1|Checked\r"),
+    ],
     "Add an OBX": Case({CANCELED: CANCELED + "OBX|3|ST|COMMENT||Checked||||||F\r"}),
     "Add a segment if it is missing": [
         Case(),
@@ -215,6 +220,7 @@ CASES = {
     "Send a message to another channel": Case(),
     "Start or stop a channel": Case(),
     "Get a channel's statistics": Case(queued="0"),
+    "Reject with a reason": [Case(), rejected(MSH + "PID|1||^^^A\r")],
     "Answer after all destinations": Case(answer=re.compile(r"(?s).*\rMSA\|AA\|7\|Delivered\r")),
     "Check the receiver's ACK": Case(),
     "Check the HTTP status code": Case(httpStatus="200"),
@@ -262,7 +268,7 @@ CASES = {
     "Save a Base64 PDF from an OBX": Case(message=MSH + "OBX|1|ED|||^AP^PDF^Base64^JVBERg==\r"),
     "Add and read attachments": Case(attached="Some text", token=re.compile(r"\$\{ATTACH:.*")),
 }
-MAY_REFUSE_SPARSE = "Fail a message that lacks a field"
+MAY_REFUSE_SPARSE = ["Fail a message that lacks a field", "Reject with a reason"]
 TABLES = [
     "CREATE TABLE facilities (code VARCHAR(9), name VARCHAR(99))",
     "INSERT INTO facilities VALUES ('EAST', 'East Hospital'), ('WEST', 'Other')",
@@ -349,7 +355,7 @@ class Site:
                 is_right = all(map(matches, expected, [sent, *found.values()]))
                 if not is_right or (sent and "ERROR" in statuses):
                     faults.append(f"{title}: {statuses} {sent!r} {found}")
-            for message in SPARSE if title != MAY_REFUSE_SPARSE else []:
+            for message in SPARSE if title not in MAY_REFUSE_SPARSE else []:
                 if "ERROR" in (statuses := send(name, message)[0]):
                     faults.append(f"{title} fails on {message!r}: {statuses}")
         assert not faults, "\n".join(faults)

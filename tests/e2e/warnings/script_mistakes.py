@@ -41,6 +41,12 @@ def branch(condition):
     return f"if ({condition}) $c('out', 'yes'); else $c('out', 'no');"
 
 
+def dragged_assignment(number):
+    field, part = f"msg['PID']['PID.{number}']", f"['PID.{number}.1']"
+    dragged, path = f"XMLList({field}[0]){part}", f"({field}[0] || {field}){part}"
+    return f"«{dragged}.toString()¦{path}» = 'X';" + out(dragged), f"{path} = value", "X"
+
+
 def date(pattern):
     return out(f"DateUtil.convertDate('yyyyMMddHHmmss', \"{pattern}\", '20241231143059')")
 
@@ -50,6 +56,8 @@ MISTAKES = {
     "assignment-in-condition": [(branch(f"{SEX} «=¦==» 'M'"), "Write ==", "no")],
     "assignment-to-call": [
         (f"{SEX}«.toString()¦» = 'M';" + out(SEX), f"{SEX} = value", "M"),
+        dragged_assignment(3),
+        dragged_assignment(39),  # The message lacks this field.
         ("«$('out') = 'a'¦channelMap.put('out', 'a')»;", "channelMap.put('out', value)", "a"),
     ],
     "constant-condition": [

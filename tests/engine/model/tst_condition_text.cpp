@@ -50,7 +50,13 @@ private Q_SLOTS:
                  {"A is x, where B is y and any C != z",
                   R"x(A is "x" where (B is "y" and any C is not "z"))x"},
                  {"PID-8 not in (F, M)", R"(PID-8 is not "F", "M")"},
-                 {"PID-8 == F", R"(PID-8 is "F")"},
+                 {"PID-8 == F", R"(PID-8 is exactly "F")"},
+                 {"A is greater than 5", "A > 5"},
+                 {"PID-7 is before 20080101", "PID-7 < 20080101"},
+                 {"PID-3 ends with y IN ANY CASE", R"(PID-3 ends with "y" in any case)"},
+                 {"A is \"x in any case\"", R"(A is "x in any case")"},
+                 {"A is x where B is y in any case", R"(A is "x" where B is "y" in any case)"},
+                 {"PID-3 matches ^a{2,3}.*", R"(PID-3 matches "^a{2,3}.*")"},
                  {"PID-8 is after hours", R"(PID-8 is "after hours")"}});
     }
     void eachSpellingHasOneLabel()
@@ -82,12 +88,8 @@ private Q_SLOTS:
                  {"A is", "has a field"},
                  {"A is not", "has a field"},
                  {"A is one of x, y", "only the values"},
-                 {"A is greater than 5", "numbers"},
-                 {"A is > 5", "numbers"},
-                 {"A >= 5", "numbers"},
-                 {"PID-7 is before 20080101", "numbers"},
                  {"PID-3 is F*", "no wildcard"},
-                 {"PID-3 ends with Y", "Only a search"}});
+                 {"PID-3 is exactly F in any case", "respects case"}});
     }
     void whatHasTwoReadingsIsRefused()
     {

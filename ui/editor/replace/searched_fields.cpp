@@ -103,6 +103,8 @@ private:
             if (key != known || field != before)
                 qualifier = qualifierFor(field, key, qualifier);
         }
+        for (mapping::Condition &other : condition.also)
+            visitCondition(other);
     }
 
     void visitAssignment(mapping::Assignment &assignment)
@@ -135,14 +137,13 @@ private:
                   isCode ? DocumentField::Kind::Expression : DocumentField::Kind::Text);
         mapping::Path key = qualifierField(source);
         visitPath(source.field, Use::Source);
-        if (source.pick != mapping::Source::Pick::Match
-            && source.pick != mapping::Source::Pick::MatchOrNone)
+        if (!source.where)
             return;
 
         visitPath(key, Use::Source);
-        for (QString &value : source.qualifier.values)
+        for (QString &value : source.where->values)
             visitText(value);
-        source.qualifier = qualifierFor(source.field, key, source.qualifier);
+        source.where = qualifierFor(source.field, key, *source.where);
     }
 
     void visitPath(mapping::Path &path, Use use)

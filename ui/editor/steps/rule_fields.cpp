@@ -21,7 +21,6 @@ namespace {
 using mapping::FieldRule;
 using mapping::fieldRuleOf;
 using mapping::FieldTest;
-using mapping::Meaning;
 
 bool isHl7Rule(const FieldRule &rule)
 {
@@ -136,19 +135,8 @@ void alignSelections(FieldRule &rule)
         }
     }
     std::ranges::stable_sort(rule.where, {}, [&](const FieldTest &key) {
-        return rule.meaning == Meaning::Former ? sharedParts(field, key.field)
-                                               : selectedLength(field, key.field, rule.format);
+        return selectedLength(field, key.field, rule.format);
     });
-}
-
-ConditionSyntax ruleSyntaxIn(const RuleContext &context)
-{
-    // A segment alone can be tested, but as a value it is a text such as "ROL".
-    const auto isField = [&context](const QString &text) {
-        const size_t shortest = context.formats.inbound.kind == mapping::Format::Kind::Hl7 ? 2 : 1;
-        return rulePath(text, context).size() >= shortest;
-    };
-    return {isField, ConditionSyntax::Values::TextsAndScripts};
 }
 
 // What the Field of a rule says.
@@ -156,17 +144,14 @@ struct TypedRule
 {
     FieldRule rule;
     bool hasTest = false; // Whether it is a whole condition, and not only a field.
-    std::optional<Quantifier> quantifier = {};
 };
 
 // Returns whether the text before the operator or `where` is the name of a field.
 bool beginsWithField(const QString &typed, const RuleContext &context)
 {
     const QString head = splitOutsideQuotes(typed, u" where "_s).front();
-    const Result<WrittenCondition> condition = parseCondition(head,
-                                                              {ruleSyntaxIn(context).isField,
-                                                               ConditionSyntax::Values::AlwaysTexts,
-                                                               ConditionSyntax::Tests::All});
+    const Result<WrittenCondition> condition = parseCondition(
+        head, {ruleSyntaxIn(context).isField, ConditionSyntax::Values::AlwaysTexts});
     static const QRegularExpression ordering(uR"(\s*[<>].*)"_s);
     return !rulePath(QString(head).remove(ordering), context).empty()
         || (condition && !rulePath(condition->comparison.field, context).empty());
@@ -187,7 +172,6 @@ Result<TypedRule> readTypedRule(const QString &typed, const RuleContext &context
         ASSIGN_OR_RETURN(written, parseCondition(typed, ruleSyntaxIn(context)));
         rule.test = FieldTest::of(rulePath(written.comparison.field, context), written.comparison);
         read.hasTest = true;
-        read.quantifier = written.comparison.quantifier;
     } else if (parts.size() > 1) {
         ASSIGN_OR_RETURN(written.where,
                          parseSelections(parts.mid(1).join(u" where "_s), ruleSyntaxIn(context)));
@@ -200,18 +184,12 @@ Result<TypedRule> readTypedRule(const QString &typed, const RuleContext &context
             return notInSameItem();
         rule.where.push_back(FieldTest::of(key, selection));
     }
+    RETURN_IF_ERROR(rule.test.check());
+    for (const FieldTest &key : rule.where)
+        RETURN_IF_ERROR(key.check());
     alignSelections(rule);
     rule.expectsSeveral = !openLists(rule.test.field, context).empty();
     return read;
-}
-
-// Returns the field of `rule` with what follows it, as in `OBX-5 where OBX-3 is "K"`.
-QString ruleFieldText(const FieldRule &rule)
-{
-    const WrittenCondition written = rule.written();
-    return written.where.empty()
-        ? written.comparison.field
-        : u"%1 where %2"_s.arg(written.comparison.field, selectionsLabel(written.where));
 }
 
 // Also reads the guarded code for one HL7 value.
@@ -226,10 +204,8 @@ std::optional<FieldRule> ruleOfStep(const PropertyTree &step, const RuleContext 
     if (field.empty() || !context.iterators.empty() || !openLists(field, context).empty()
         || context.formats.inbound.kind != mapping::Format::Kind::Hl7)
         return std::nullopt;
-    FieldTest test{field, step.value("condition", "EXISTS").trimmed(),
-                   mapping::comparedValuesOf(step)};
-    test.quantifier = test.usualQuantifier();
-    return FieldRule{context.formats.inbound, test, {}, false, Meaning::Former};
+    return FieldRule{
+        context.formats.inbound, FieldTest::ofBuilder(field, step).onEscapedFirstText(), {}, false};
 }
 
 // What makes a rule test the item that an earlier rule has found.
@@ -243,10 +219,7 @@ struct SameItem
 std::optional<SameItem> sameItemFor(const FieldRule &rule, const RuleContext &context)
 {
     const mapping::Path &field = rule.test.field;
-    for (const FieldRule &saved : context.earlier) {
-        if (rule.meaning == Meaning::Former && saved.meaning == Meaning::Current)
-            continue;
-        const FieldRule earlier = rule.meaning == Meaning::Former ? saved : saved.updated();
+    for (const FieldRule &earlier : context.earlier) {
         size_t length = sharedParts(field, earlier.test.field);
         while (isHl7Rule(rule) && length > 0
                && (field[length - 1].index >= 0 || !mapping::mayRepeatInHl7(field[length - 1])))
@@ -254,7 +227,7 @@ std::optional<SameItem> sameItemFor(const FieldRule &rule, const RuleContext &co
         if (length == 0 || !rule.expectsSeveral)
             continue;
 
-        FieldRule selected{rule.format, rule.test, earlier.where, true, rule.meaning};
+        FieldRule selected{rule.format, rule.test, earlier.where};
         FieldTest &own = selected.where.emplace_back(earlier.test);
         if (isHl7Rule(rule) && openLists(own.field, {{rule.format, {}}}, length).empty())
             own.quantifier = own.usualQuantifier();
@@ -287,32 +260,31 @@ void addSelections(FieldRule &rule, const SameItem &same)
     alignSelections(rule);
 }
 
-// Makes the rule name the first items of its lists, or stand for all items.
-void chooseItems(FieldRule &rule, const QByteArray &items, const RuleContext &context)
+// Gives `step` the Condition and Values of `test`, if a Rule Builder has that condition.
+void setBuilderTest(PropertyTree &step, const FieldTest &test)
 {
-    mapping::Path &field = rule.test.field;
-    if (items == "POSITION") {
-        for (const size_t at : openLists(field, context))
-            field[at].index = 0;
-    } else if (!rule.expectsSeveral) {
-        for (FieldTest &key : rule.where)
-            key.field = allItemsLike(key.field, rule.format.kind);
-        field = allItemsLike(field, rule.format.kind);
-    }
-    rule.expectsSeveral = items != "POSITION";
-    alignSelections(rule);
+    if (const QByteArray condition = test.builderCondition(); !condition.isEmpty())
+        step.set("condition", condition);
+    mapping::setComparedValues(step, test.values);
 }
 
-QByteArray itemsChoiceOf(const FieldRule &rule, const RuleContext &context)
+// Returns the rule that the Field of `edited` says, alone or with its Condition and Values.
+FieldRule ruleOfTypedField(const TypedRule &typed, const PropertyTree &edited,
+                           const std::optional<FieldRule> &before)
 {
-    if (rule.expectsSeveral)
-        return rule.test.quantifier == Quantifier::Every ? "EVERY" : "ANY";
-    const mapping::Path &field = rule.test.field;
-    for (size_t at = 0; at < field.size(); ++at) {
-        if (field[at].index >= 0 && isList(field, at, context))
-            return "POSITION";
+    FieldRule rule = typed.rule;
+    if (!typed.hasTest) {
+        rule.test = FieldTest::ofBuilder(rule.test.field, edited);
+        // The earlier Field may have been a Boolean, but a named field gives text.
+        for (QString &value : rule.test.values) {
+            if (value.trimmed() == u"true" || value.trimmed() == u"false")
+                value = mapping::literal(value.trimmed());
+        }
     }
-    return {};
+    // The sample may have only one item of what the rule was written for.
+    if (before && before->test.field == rule.test.field)
+        rule.expectsSeveral |= before->expectsSeveral;
+    return rule;
 }
 
 // Inside an Iterator, a field means the current item.
@@ -335,6 +307,27 @@ PropertyTree withConditionOf(const PropertyTree &other, PropertyTree step)
     }
     mapping::setComparedValues(step, mapping::comparedValuesOf(other));
     return step;
+}
+
+// Gives each rule that means what one in `before` did the code of that one again, which can be from
+// an earlier version.
+void keepSavedCode(PropertyTree &document, const StepList &list, const PropertyTree &before)
+{
+    std::vector<std::pair<FieldRule, const PropertyTree *>> saved;
+    for (int row = 0; const PropertyTree *step = stepElement(before, list, {row}); ++row) {
+        if (const std::optional<FieldRule> rule = fieldRuleOf(*step))
+            saved.emplace_back(*rule, step);
+    }
+    for (int row = 0; PropertyTree *step = stepElement(document, list, {row}); ++row) {
+        const std::optional<FieldRule> rule = fieldRuleOf(*step);
+        const auto isSame = [&rule](const auto &each) { return each.first == rule; };
+        const auto isUnchanged = [step](const auto &each) {
+            return each.second->value("field") == step->value("field");
+        };
+        if (const auto same = std::ranges::find_if(saved, isSame);
+            same != saved.end() && std::ranges::none_of(saved, isUnchanged))
+            step->set("field", same->second->value("field"));
+    }
 }
 
 // Takes the conditions of earlier rules out of the rules from row `first` on.
@@ -367,13 +360,7 @@ void attachFollowers(PropertyTree &document, const StepList &list, const RuleFol
         if (!rule)
             continue;
 
-        // A rule from version 1.5 cannot repeat a condition that the user has written since.
-        const RuleContext context = ruleContextAt(document, list, {row});
-        const auto updated = sameItemFor(rule->updated(), context);
-        const auto former = sameItemFor(*rule, context);
-        if (updated && (!former || former->where.size() != updated->where.size()))
-            *rule = rule->updated();
-        if (const auto same = sameItemFor(*rule, context)) {
+        if (const auto same = sameItemFor(*rule, ruleContextAt(document, list, {row}))) {
             addSelections(*rule, *same);
             setFieldRule(*step, *rule);
         }
@@ -381,6 +368,26 @@ void attachFollowers(PropertyTree &document, const StepList &list, const RuleFol
 }
 
 } // namespace
+
+ConditionSyntax ruleSyntaxIn(const RuleContext &context)
+{
+    // A segment alone can be tested, but as a value it is a text such as "ROL".
+    const auto isField = [context](const QString &text) {
+        const size_t shortest = context.formats.inbound.kind == mapping::Format::Kind::Hl7 ? 2 : 1;
+        return rulePath(text, context).size() >= shortest;
+    };
+    return {isField, ConditionSyntax::Values::TextsAndScripts};
+}
+
+bool isTestable(const QString &name, const RuleContext &context)
+{
+    return !rulePath(name, context).empty();
+}
+
+bool standsForSeveral(const QString &name, const RuleContext &context)
+{
+    return !openLists(rulePath(name, context), context).empty();
+}
 
 std::optional<FieldDrag> hl7RuleField(const QString &notation)
 {
@@ -438,8 +445,6 @@ RuleChoices ruleChoicesOf(const PropertyTree &step, const RuleContext &context)
 {
     RuleChoices choices;
     const std::optional<FieldRule> rule = fieldRuleOf(step);
-    if (rule && rule->test.quantifier != rule->test.usualQuantifier())
-        choices.quantifier = rule->test.quantifier;
     if (const auto same = rule ? sameItemFor(*rule, context) : std::nullopt)
         choices.testsSameItem = testsSameItem(*rule, *same);
     return choices;
@@ -456,6 +461,9 @@ PropertyTree shownRule(PropertyTree step, const RuleContext &context)
                    !typed && typed.error().code == ErrorCode::Invalid) {
             step.set("field", refusedText(code).toUtf8());
             step.set("fieldProblem", typed.error().message.toUtf8());
+        } else if (refusedText(code) != code) {
+            step.set("field", refusedText(code).toUtf8());
+            step.set("fieldProblem", "The condition needs a field, an operator and a value.");
         }
         return step;
     }
@@ -467,12 +475,9 @@ PropertyTree shownRule(PropertyTree step, const RuleContext &context)
         if (isSame)
             removeSelections(*rule, *same);
     }
-    step.set("field", ruleFieldText(*rule).toUtf8());
+    step.set("field", rule->label().toUtf8());
     step.set("fieldName", rule->written().comparison.field.toUtf8());
-    if (const QByteArray items = itemsChoiceOf(*rule, context); !items.isEmpty())
-        step.set("items", items);
-    step.set("condition", rule->test.condition);
-    mapping::setComparedValues(step, rule->updated().test.values);
+    setBuilderTest(step, rule->test);
     return step;
 }
 
@@ -480,42 +485,33 @@ PropertyTree storedRule(PropertyTree edited, const PropertyTree &before, const R
                         RuleChoices &choices)
 {
     const PropertyTree shown = shownRule(before, context);
-    const auto choiceOf = [&](const char *name) {
-        return edited.value(name) == shown.value(name) ? QByteArray() : edited.value(name);
-    };
-    const QByteArray items = choiceOf("items");
-    if (!items.isEmpty()) {
-        choices.quantifier = items == "EVERY" ? Quantifier::Every : Quantifier::Any;
-        if (items == "POSITION")
-            choices.quantifier.reset();
-    }
-    const QByteArray answer = choiceOf("sameItem");
-    if (!answer.isEmpty())
-        choices.testsSameItem = answer == "true";
+    const bool keepsItem = edited.value("sameItem") == shown.value("sameItem");
+    if (!keepsItem)
+        choices.testsSameItem = edited.value("sameItem") == "true";
     std::erase_if(edited.children, [](const PropertyTree &child) {
-        return QByteArrayList{"items", "sameItem", "sharedItem", "fieldName", "fieldProblem"}
-            .contains(child.name);
+        return QByteArrayList{"sameItem", "sharedItem", "fieldName", "fieldProblem"}.contains(
+            child.name);
     });
 
     const QString typed = edited.string("field");
     const bool keepsField = typed == shown.string("field");
     const bool keepsTest = edited.value("condition") == shown.value("condition")
         && mapping::comparedValuesOf(edited) == mapping::comparedValuesOf(shown);
-    if (keepsField && keepsTest && items.isEmpty() && answer.isEmpty())
+    if (keepsField && keepsTest && keepsItem)
         return withConditionOf(before, edited);
 
-    std::optional<FieldRule> rule = keepsField ? ruleOfStep(before, context) : std::nullopt;
-    if (rule) {
-        if (shown.value("sameItem") == "true")
-            removeSelections(*rule, *sameItemFor(*rule, context));
-        *rule = rule->updated();
-    } else if (keepsField) {
+    const std::optional<FieldRule> earlier = ruleOfStep(before, context);
+    if (keepsField && !earlier) {
         edited.set("field", before.value("field"));
         return edited;
-    } else if (!context.iterators.empty()) {
+    }
+    if (!context.iterators.empty() && !earlier) {
         edited.set("field", expressionInIterators(typed, context).toUtf8());
         return edited;
-    } else if (const Result<TypedRule> read = readTypedRule(typed, context); !read) {
+    }
+
+    const Result<TypedRule> read = readTypedRule(typed, context);
+    if (!read) {
         if (read.error().code == ErrorCode::Invalid)
             edited.set("field", refusedCode(typed).toUtf8());
         // These Values would be left from the moment at which the text was still valid.
@@ -523,56 +519,43 @@ PropertyTree storedRule(PropertyTree edited, const PropertyTree &before, const R
             && hasConditionOperator(splitOutsideQuotes(typed, u" where "_s).front()))
             mapping::setComparedValues(edited, {});
         return edited;
-    } else {
-        rule = read->rule;
-        if (read->hasTest) {
-            edited.set("condition", rule->test.condition);
-            mapping::setComparedValues(edited, rule->test.values);
-            choices.quantifier = read->quantifier;
-        }
     }
 
-    if (!items.isEmpty())
-        chooseItems(*rule, items, context);
+    FieldRule rule = ruleOfTypedField(*read, edited, earlier);
     // One value cannot equal two codes, so two rules on one field are probably about two items.
-    if (const std::optional<SameItem> same = sameItemFor(*rule, context);
+    if (const std::optional<SameItem> same = sameItemFor(rule, context);
         same && choices.testsSameItem.value_or(!same->isSameField))
-        addSelections(*rule, *same);
-
-    FieldTest &test = rule->test;
-    test.condition = edited.value("condition", "EXISTS").trimmed();
-    test.values = mapping::comparedValuesOf(edited);
-    // The earlier Field may have been a Boolean, but a named field gives text.
-    for (QString &value : test.values) {
-        if (!keepsField && (value.trimmed() == u"true" || value.trimmed() == u"false"))
-            value = mapping::literal(value.trimmed());
-    }
-    test.quantifier = test.usualQuantifier();
-    if (rule->expectsSeveral || !rule->where.empty())
-        test.quantifier = choices.quantifier.value_or(test.quantifier);
+        addSelections(rule, *same);
+    FieldTest &test = rule.test;
+    if (!rule.expectsSeveral && rule.where.empty())
+        test.quantifier = test.usualQuantifier();
 
     // Plain E4X is easier to read in OIE. It reads only the first segment, so a new rule gets it
     // only for those of which no message has a second.
     const bool isInHeader = QStringList{u"MSH"_s, u"MSA"_s, u"EVN"_s}.contains(
         test.field.front().name);
-    const bool comparesOneCode = isHl7Rule(*rule) && !rule->expectsSeveral && rule->where.empty()
+    const bool comparesOneCode = isHl7Rule(rule) && !rule.expectsSeveral && rule.where.empty()
         && test.comparesPlainCodes();
-    if (comparesOneCode && keepsField && !fieldRuleOf(before))
+    const bool hasPlainField = earlier && !fieldRuleOf(before) && earlier->test.field == test.field;
+    setBuilderTest(edited, test);
+    if (comparesOneCode && hasPlainField)
         edited.set("field", before.value("field"));
     else if (comparesOneCode && test.field.size() == 3 && isInHeader)
         edited.set("field", hl7FieldAt(test.field).expression().toUtf8());
     else
-        setFieldRule(edited, *rule);
+        setFieldRule(edited, rule);
     return edited;
 }
 
 void replaceRule(PropertyTree &document, const StepList &list, const StepPath &path,
                  const PropertyTree &step, RuleChoices &choices)
 {
+    const PropertyTree before = document;
     if (path.size() == 1)
         choices.followers.merge(detachFollowers(document, list, path.front() + 1));
     *stepElement(document, list, path) = step;
     attachFollowers(document, list, choices.followers);
+    keepSavedCode(document, list, before);
 }
 
 void joinRule(PropertyTree &document, const StepList &list, const StepPath &path, RuleJoin join)
@@ -580,6 +563,7 @@ void joinRule(PropertyTree &document, const StepList &list, const StepPath &path
     if (path.size() != 1)
         return setRuleJoin(document, list, path, join);
 
+    const PropertyTree before = document;
     RuleFollowers followers = detachFollowers(document, list, path.front());
     setRuleJoin(document, list, path, join);
     const std::optional<FieldRule> rule = fieldRuleOf(*stepElement(document, list, path));
@@ -587,10 +571,12 @@ void joinRule(PropertyTree &document, const StepList &list, const StepPath &path
     if (same && !same->isSameField) // As for a new rule.
         followers.insert(path.front());
     attachFollowers(document, list, followers);
+    keepSavedCode(document, list, before);
 }
 
 void removeRules(PropertyTree &document, const StepList &list, const std::vector<StepPath> &paths)
 {
+    const PropertyTree before = document;
     RuleFollowers remaining;
     for (const int row : detachFollowers(document, list, 0)) {
         const auto isBefore = [row](const StepPath &each) {
@@ -601,6 +587,7 @@ void removeRules(PropertyTree &document, const StepList &list, const std::vector
     }
     removeSteps(document, list, paths);
     attachFollowers(document, list, remaining);
+    keepSavedCode(document, list, before);
 }
 
 QString ruleNameOf(const FieldDrag &field, const mapping::Format &format)

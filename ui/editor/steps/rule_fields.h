@@ -47,18 +47,25 @@ using RuleFollowers = std::set<int>;
 /// What the user has chosen for a rule. It outlasts the moments in which the Field is incomplete.
 struct RuleChoices
 {
-    std::optional<mapping::Quantifier> quantifier = {};
     std::optional<bool> testsSameItem = {};
     RuleFollowers followers = {}; ///< Those that have followed this rule since the edit began.
 };
 RuleChoices ruleChoicesOf(const PropertyTree &step, const RuleContext &context);
 
-/// Returns `step` as its form shows it, with the name of its field instead of the code. Where they
-/// apply, it also has the elements `items` and `sameItem`, `sharedItem` with the name of that item,
+/// Returns how the text of a rule's condition is read.
+ConditionSyntax ruleSyntaxIn(const RuleContext &context);
+/// Returns whether `name` is a field or segment that a rule can test.
+bool isTestable(const QString &name, const RuleContext &context);
+/// Returns whether `name` is a field that stands for all items of a list.
+bool standsForSeveral(const QString &name, const RuleContext &context);
+
+/// Returns `step` as its form shows it, with the label of its condition instead of the code. Where
+/// they apply, it also has the elements `sameItem`, `sharedItem` with the name of that item,
 /// `fieldName` if the Field is not JavaScript, and `fieldProblem` if it is a refused condition.
 PropertyTree shownRule(PropertyTree step, const RuleContext &context);
 /// Returns the step for `edited`, a changed result of shownRule() for `before`, and notes in
-/// `choices` what that change chooses. Its Field may be a whole condition. The code of a condition
+/// `choices` what that change chooses. Its Field is a whole condition, or else a field
+/// or JavaScript that its Condition and Values test. The code of a condition
 /// that has not changed stays.
 PropertyTree storedRule(PropertyTree edited, const PropertyTree &before, const RuleContext &context,
                         RuleChoices &choices);

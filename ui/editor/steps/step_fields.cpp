@@ -28,26 +28,18 @@ const std::vector<QByteArray> comparing{"EQUALS", "NOT_EQUAL", "CONTAINS", "NOT_
 std::vector<StepField> conditionFields()
 {
     return {
+        {"test", Input::Condition, StepFieldsTr::tr("If"),
+         StepFieldsTr::tr("Choose or drag in a field, or type a whole condition such as PID-8 is "
+                          "empty. Values are texts such as A01, A04, or a ${variable}.")},
         {"field",
          Input::Expression,
          StepFieldsTr::tr("Field"),
-         StepFieldsTr::tr("A field such as OBX-8, a whole condition such as PID-8 is empty, or a "
-                          "JavaScript expression. To select segments, add where OBX-3 is K. "
-                          "You can drag a field here from the sample."),
+         StepFieldsTr::tr("A JavaScript expression, a field such as OBX-8, or a whole condition "
+                          "such as PID-8 is empty. You can drag a field here from the sample."),
          {},
          {},
          {},
          StepFieldsTr::tr("The field is missing: enter an expression or drag in a field.")},
-        {"items",
-         Input::Choice,
-         StepFieldsTr::tr("If it repeats"),
-         StepFieldsTr::tr("Which of the field's values must meet the condition. A missing field "
-                          "counts as one empty value."),
-         {{"ANY", StepFieldsTr::tr("Any value")},
-          {"EVERY", StepFieldsTr::tr("Every value")},
-          {"POSITION", StepFieldsTr::tr("The value at this position")}},
-         "items",
-         {"ANY", "EVERY", "POSITION"}},
         {"sameItem",
          Input::Choice,
          StepFieldsTr::tr("Test the same item?"),
@@ -286,63 +278,6 @@ std::optional<StepProblem> comparedValuesProblem(const PropertyTree &step)
     return std::nullopt;
 }
 
-// Recognizes plain text without JavaScript syntax, such as ADT^A01, Main Street or O'Brien.
-bool looksLikeText(const QByteArray &value)
-{
-    static const QRegularExpression text(
-        u"^(?!')[^()\\[\\]{}$;=`\"]*\\p{L}[^()\\[\\]{}$;=`\"]*(?<!')$"_s,
-        QRegularExpression::UseUnicodePropertiesOption);
-    return text.match(QString::fromUtf8(value.trimmed())).hasMatch();
-}
-
-bool quote(QByteArray &value)
-{
-    if (!looksLikeText(value))
-        return false;
-    QByteArray text = value.trimmed();
-    text.replace('\\', "\\\\").replace('\'', "\\'").replace('\n', "\\n");
-    value = '\'' + text + '\'';
-    return true;
-}
-
-// Reads the entries as if they had been typed, so that A01, A04 becomes two values.
-bool quoteComparedValues(PropertyTree &list, const std::set<int> &entries)
-{
-    std::vector<PropertyTree> values;
-    int number = 0;
-    for (const PropertyTree &entry : list.children) {
-        const QString code = QString::fromUtf8(entry.text);
-        if (!entries.contains(++number) || !(looksLikeText(entry.text) || refusedRuleValue(code))) {
-            values.push_back(entry);
-            continue;
-        }
-        const QString typed = refusedRuleValue(code) ? shownRuleValue(code) : code;
-        const auto texts = parseComparedValues(typed,
-                                               {.values = ConditionSyntax::Values::AlwaysTexts});
-        for (const ComparedValue &value : *texts)
-            values.push_back(
-                {entry.name, {}, authoring::mapping::comparedValueCode(value).toUtf8(), {}});
-    }
-    return std::exchange(list.children, values) != values;
-}
-
-// Quotes the values in a condition that was typed as the Field, unless one is a second comparison.
-bool quoteValuesOfCondition(QByteArray &typed)
-{
-    const Result<WrittenCondition> condition = parseCondition(
-        QString::fromUtf8(typed), {.values = ConditionSyntax::Values::AlwaysTexts});
-    if (!condition || std::ranges::any_of(condition->comparison.texts(), hasConditionOperator))
-        return false;
-    const QByteArray label = conditionLabel(*condition).toUtf8();
-    return std::exchange(typed, label) != label;
-}
-
-bool isList(const StepField &field)
-{
-    return field.input == Input::Values || field.input == Input::ComparedValues
-        || field.input == Input::Replacements;
-}
-
 } // namespace
 
 std::vector<StepField> stepFields(StepKind kind, StepPart part)
@@ -393,8 +328,10 @@ std::optional<StepProblem> fieldProblem(const StepField &field, const PropertyTr
     // The form shows the name of a field instead of its code.
     if ((field.path == "field" || field.path == "mapping") && step.child("fieldName"))
         return std::nullopt;
-    if (field.path == "field" && step.child("fieldProblem"))
+    if ((field.path == "field" || field.input == Input::Condition) && step.child("fieldProblem"))
         return StepProblem{step.string("fieldProblem")};
+    if (field.input == Input::Condition && step.child("fieldName"))
+        return listProblem(step.child("values"));
     if (field.input == Input::ComparedValues) {
         if (auto problem = comparedValuesProblem(step))
             return problem;
@@ -416,43 +353,6 @@ std::optional<StepProblem> fieldProblem(const StepField &field, const PropertyTr
     default: break;
     }
     return std::nullopt;
-}
-
-bool putInQuotes(const StepField &field, PropertyTree &step, const std::set<int> &entries)
-{
-    PropertyTree *const value = step.find(field.path);
-    if (!value)
-        return false;
-    if (field.path == "field" && step.child("fieldProblem"))
-        return quoteValuesOfCondition(value->text);
-    if (field.input == Input::ComparedValues)
-        return quoteComparedValues(*value, entries);
-
-    bool isChanged = entries.contains(0) && !isList(field) && quote(value->text);
-    for (size_t row = 0; isList(field) && row < value->children.size(); ++row) {
-        PropertyTree &entry = value->children[row];
-        if (!entries.contains(int(row) + 1))
-            continue;
-        isChanged |= entry.children.empty() && quote(entry.text);
-        for (PropertyTree &side : entry.children)
-            isChanged |= quote(side.text);
-    }
-    return isChanged;
-}
-
-std::set<int> invalidEntries(const StepField &field, const PropertyTree &step)
-{
-    std::set<int> faulty;
-    const PropertyTree *const value = step.find(field.path);
-    const bool isRefused = field.path == "field" && step.child("fieldProblem");
-    if (value && !isList(field) && (isRefused || expressionProblem(value->text)))
-        faulty.insert(0);
-    for (size_t row = 0; value && isList(field) && row < value->children.size(); ++row) {
-        const PropertyTree &entry = value->children[row];
-        if (entry.children.empty() ? expressionProblem(entry.text) : listProblem(&entry))
-            faulty.insert(int(row) + 1);
-    }
-    return faulty;
 }
 
 std::optional<StepProblem> stepProblem(const PropertyTree &step, StepPart part)

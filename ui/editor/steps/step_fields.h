@@ -9,7 +9,6 @@
 #include "ui/common/document/step_kinds.h"
 
 #include <optional>
-#include <set>
 
 namespace millrace::ui {
 
@@ -22,6 +21,7 @@ struct StepField
         Expression, ///< A JavaScript expression.
         LongExpression, ///< A multi-line JavaScript expression.
         Script, ///< JavaScript, in an editor that fills the form.
+        Condition, ///< The whole condition of a rule, with pickers.
         Choice,
         Flag,
         File,
@@ -59,11 +59,6 @@ struct StepProblem
 /// compile, and an index variable must be an identifier. Returns nullopt if the field is valid or
 /// hidden.
 std::optional<StepProblem> fieldProblem(const StepField &field, const PropertyTree &step);
-/// Turns those `entries` that look like plain text into string literals. Entries are list rows
-/// counted from 1, or 0 for a single value. Returns false if nothing changed.
-bool putInQuotes(const StepField &field, PropertyTree &step, const std::set<int> &entries);
-/// Returns the entries that are not valid JavaScript, numbered as for putInQuotes().
-std::set<int> invalidEntries(const StepField &field, const PropertyTree &step);
 
 /// Returns the first problem of `step`, ignoring an Iterator's children, or nullopt. Blocks to read
 /// the file of an External Script. Every field must pass fieldProblem(), and the generated script

@@ -2,11 +2,14 @@
 #include "ui/editor/steps/step_form.h"
 
 #include "engine/authoring/rule_label.h"
+#include "engine/authoring/scripts.h"
 #include "engine/base/check.h"
 #include "engine/base/literals.h"
+#include "engine/model/config/script_elements.h"
 #include "engine/model/matching/field_stage.h"
 #include "engine/model/matching/message_filter.h"
 #include "engine/model/matching/search_text.h"
+#include "engine/model/matching/value_patterns.h"
 #include "engine/model/scripts/script_text.h"
 #include "ui/common/code_editor/script_editor.h"
 #include "ui/common/core/inline_or_async.h"
@@ -17,6 +20,8 @@
 #include "ui/common/widgets/color_label.h"
 #include "ui/common/widgets/error_line.h"
 #include "ui/common/widgets/link_button.h"
+#include "ui/editor/steps/condition_input.h"
+#include "ui/editor/steps/sample_completion.h"
 #include "ui/editor/steps/sample_pane.h"
 #include "ui/editor/steps/step_inputs.h"
 
@@ -28,7 +33,6 @@
 #include <QPlainTextEdit>
 #include <QScrollArea>
 #include <QStackedLayout>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -69,6 +73,12 @@ QString entryText(const StepField &field, const PropertyTree &step, int entry)
         : QString::fromUtf8(right ? value->value("left") + " → " + right->text : value->text)
               .simplified();
     return text.size() > maxEntryTextLength ? text.left(maxEntryTextLength) + u"…"_s : text;
+}
+
+// A search would take a variable or an expression for its text.
+bool comparesOnlyConstants(const QString &label)
+{
+    return parseCondition(label, searchConditionSyntax()).ok();
 }
 
 // Adds all that may be JavaScript in the steps below `element`, except for the step `own`.
@@ -216,58 +226,108 @@ void StepForm::build(StepKind kind)
         m_stack->setCurrentWidget(all.empty() ? static_cast<QWidget *>(m_unknown) : m_area);
 }
 
+StepInput *StepForm::makeInput(const StepField &field)
+{
+    if (field.input != StepField::Input::Condition)
+        return makeStepInput(field, m_grid->parentWidget());
+
+    auto *input = new ConditionInput(
+        field, [this] { return ruleContext(); },
+        m_inbound ? sampleCompletions(*m_inbound, ruleContext().formats.inbound)
+                  : CompletionSource(),
+        m_grid->parentWidget());
+    connect(input, &ConditionInput::scriptRequested, this, &StepForm::changeToScript,
+            Qt::QueuedConnection);
+    return input;
+}
+
 void StepForm::addRow(const StepField &field)
 {
     Row row;
-    row.input = makeStepInput(field, m_grid->parentWidget());
+    row.input = makeInput(field);
     const int at = m_grid->rowCount();
     row.label = makeFormLabel(field.input == StepField::Input::Flag ? QString() : field.label,
                               row.input, m_grid->parentWidget());
     row.label->setWordWrap(false);
     row.label->setToolTip(field.help);
-    row.below = new QWidget(m_grid->parentWidget());
-    row.problem = new ErrorLine(row.below);
+    row.problem = new ErrorLine(m_grid->parentWidget());
     row.problem->setWordWrap(true);
     row.problem->setObjectName(row.input->focusProxy()->objectName() + u".problem"_s);
-    row.quotes = new LinkButton(tr("Put in quotes"), row.below);
-    row.quotes->setObjectName(row.input->focusProxy()->objectName() + u".quotes"_s);
-    row.quotes->hide();
-    auto *link = new QHBoxLayout;
-    link->setContentsMargins(scaled(22, this), 0, 0, 0); // Aligns with the error text.
-    link->addWidget(row.quotes);
-    link->addStretch();
-    auto *below = new QVBoxLayout(row.below);
-    below->setContentsMargins(0, 0, 0, 0);
-    below->setSpacing(0);
-    below->addWidget(row.problem);
-    below->addLayout(link);
     m_grid->addWidget(row.label, at, 0, Qt::AlignTop);
     m_grid->addWidget(row.input, at, 1);
-    m_grid->addWidget(row.below, at + 1, 1);
+    m_grid->addWidget(row.problem, at + 1, 1);
     const size_t location = m_rows.size();
     m_rows.push_back(row);
     connect(row.input, &StepInput::edited, this,
             [this, location] { commitEdit(m_rows.at(location)); });
-    connect(row.quotes, &LinkButton::clicked, this,
-            [this, location] { putInQuotes(m_rows.at(location)); });
     connect(row.input, &StepInput::entered, this, [this, input = row.input] {
         m_entered = input;
         const StepField &own = input->field();
-        // The help of Condition is about JavaScript, which a named field does not need.
-        const bool isNamed = shownStep().value_or(PropertyTree()).child("fieldName") != nullptr;
-        const bool hasHelp = !own.help.isEmpty() && !(own.path == "condition" && isNamed);
-        m_help->setText(hasHelp ? u"%1: %2"_s.arg(own.label, own.help) : QString());
+        m_help->setText(own.help.isEmpty() ? QString() : u"%1: %2"_s.arg(own.label, own.help));
     });
+    connect(row.input, &StepInput::left, this, [this, location] { finishInput(location); });
+}
 
-    connect(row.input, &StepInput::left, this, [this, location] {
-        m_document.endMerging();
-        if (!step() || location >= m_rows.size()) // The form is being rebuilt.
-            return;
-        const PropertyTree shown = *shownStep();
-        if (m_rows[location].input->field().path == "field")
-            m_rows[location].input->read(shown, m_document.channel());
-        check(m_rows[location], shown);
+void StepForm::finishInput(size_t row)
+{
+    m_document.endMerging();
+    if (!step() || row >= m_rows.size()) // The form is being rebuilt.
+        return;
+
+    const PropertyTree shown = *shownStep();
+    if (shown.child("field") && m_hasPickers != fitsPickers(shown)) {
+        const bool hadFocus = isAncestorOf(QApplication::focusWidget());
+        m_rows[row].input->read(shown, m_document.channel());
+        m_hasPickers = !m_hasPickers;
+        refresh();
+        if (hadFocus)
+            goToField("values");
+        return;
+    }
+    if (m_rows[row].input->field().path == "field")
+        m_rows[row].input->read(shown, m_document.channel());
+    if (!m_isUntouched || !m_hasPickers)
+        check(m_rows[row], shown);
+}
+
+// Inside an Iterator, a name stands for the JavaScript that reads the current item.
+bool StepForm::fitsPickers(const PropertyTree &step) const
+{
+    return ConditionInput::canShow(step)
+        && (m_path.size() == 1 || mapping::fieldRuleOf(*this->step()));
+}
+
+bool StepForm::isInForm(const StepField &field, const PropertyTree &step) const
+{
+    if (field.input == StepField::Input::Condition)
+        return m_hasPickers;
+    const bool isOfBuilder = field.path == "field" || field.path == "condition"
+        || field.path == "values";
+    return isShown(field, step) && !(isOfBuilder && m_hasPickers);
+}
+
+// The script does what the step did, unless its condition was incomplete.
+void StepForm::changeToScript()
+{
+    if (!step() || !step()->child("field"))
+        return;
+    PropertyTree rule = *step();
+    if (!shownStep()->child("fieldName")) {
+        rule.set("field", "String(msg['MSH']['MSH.9']['MSH.9.1'])");
+        rule.set("condition", "EQUALS");
+        mapping::setComparedValues(rule, {u"'ADT'"_s});
+        if (ruleContext().formats.inbound.kind != mapping::Format::Kind::Hl7)
+            rule.set("field", "String(msg['type'])");
+    }
+    const Result<QByteArray> script = authoring::generatedScript(
+        readScriptElements({{}, {}, {}, {rule}}).front());
+
+    m_document.endMerging();
+    const Result<void> done = m_document.edit(tr("Change to JavaScript"), [&](PropertyTree &tree) {
+        setStepKind(tree, m_list, m_path, StepKind::JavaScript, script ? *script : QByteArray());
     });
+    MILLRACE_CHECK(done.ok());
+    focusFirst();
 }
 
 // Returns whether nothing in the channel changes the message before this step.
@@ -300,7 +360,8 @@ QString StepForm::matchingSearch() const
     const QString label = authoring::conditionLabelOf(*step());
     std::vector<SearchTerm> terms = splitSearch(label);
     const bool isCondition = terms.size() == 1 && terms.front().kind == SearchTerm::Kind::Field
-        && terms.front().isQuoted && parseMessageFilter(label, m_document.channel()).isValid();
+        && comparesOnlyConstants(label)
+        && parseMessageFilter(label, m_document.channel()).isValid();
     if (!isCondition)
         return {};
 
@@ -313,7 +374,8 @@ QString StepForm::matchingSearch() const
     // Only with a quantifier does a search read padding, objects and elements as the rule does.
     const bool mayBeReadDifferently = segment == u"ISA" || comparison.field.startsWith(u'/')
         || comparison.field.startsWith(u'$');
-    if (!mayBeReadDifferently || comparison.quantifier)
+    if (!mayBeReadDifferently || comparison.quantifier
+        || comparison.letterCase == LetterCase::Ignored)
         return label;
     comparison.quantifier = comparison.usualQuantifier();
     return searchLabel(terms);
@@ -332,6 +394,14 @@ void StepForm::refresh()
 
     if (stepKind(shown->name) != m_kind)
         build(stepKind(shown->name));
+    // While the user types, the form stays although the text passes through the other kind.
+    const bool isTyping = std::ranges::any_of(m_rows, [this, &shown](const Row &row) {
+        return m_isTaking
+            || (row.input->field().path == "field" && isTypingStoredField(*row.input, *shown));
+    });
+    if (!isTyping)
+        m_hasPickers = shown->child("field") && fitsPickers(*shown);
+
     // Compare only the fields; the sequence number and operator belong to the list.
     const PropertyTree fresh = newStep(m_kind == StepKind::Unknown ? StepKind::JavaScript : m_kind,
                                        m_list.part);
@@ -346,16 +416,13 @@ void StepForm::refresh()
             row.input->read(*shown, m_document.channel());
         if (row.input->field().path == "sameItem")
             row.label->setText(tr("Test the same %1?").arg(shown->string("sharedItem")));
-        const bool isVisible = isShown(row.input->field(), *shown);
-        for (QWidget *part :
-             {static_cast<QWidget *>(row.label), static_cast<QWidget *>(row.input), row.below})
-            part->setVisible(isVisible);
-        if (m_isTaking || m_isUntouched) {
+        const bool isVisible = isInForm(row.input->field(), *shown);
+        row.label->setVisible(isVisible);
+        row.input->setVisible(isVisible);
+        if (m_isTaking || m_isUntouched)
             showProblem(row, std::nullopt);
-            row.quotes->hide();
-        } else {
+        else
             check(row, *shown);
-        }
     }
 
     if (m_findMatches)
@@ -374,15 +441,15 @@ void StepForm::refresh()
 
 void StepForm::check(Row &row, const PropertyTree &step)
 {
-    const auto problem = fieldProblem(row.input->field(), step);
+    if (!isInForm(row.input->field(), step) || row.input->awaitsEntry())
+        return showProblem(row, std::nullopt);
+
+    std::optional<StepProblem> problem = row.input->problem();
+    if (!problem)
+        problem = fieldProblem(row.input->field(), step);
     showProblem(row, problem);
     if (!problem)
         showWarning(row, step);
-
-    // Pressing the link leaves the field and so leads here. Hiding it briefly would end the click.
-    const StepField &field = row.input->field();
-    offerQuotes(row, step,
-                problem ? invalidEntries(field, step) : entriesWithUndefinedNames(field));
 }
 
 void StepForm::showProblem(Row &row, const std::optional<StepProblem> &problem)
@@ -408,10 +475,9 @@ void StepForm::setProblems(std::vector<ChannelProblem> problems)
 
 bool StepForm::isAtField(const ChannelProblem &problem, const StepField &field) const
 {
-    // The stored Field of such a rule contains its values, and only those can be wrong.
-    const bool isInValues = problem.location.field == "field" && step()
-        && mapping::fieldRuleOf(*step());
-    return (isInValues ? "values" : problem.location.field) == field.path
+    const QByteArray &name = problem.location.field;
+    const bool isInPickers = m_hasPickers && (name == "field" || name == "values");
+    return (isInPickers ? field.input == StepField::Input::Condition : name == field.path)
         && isIn(problem.location, m_list)
         && stepPathOf(m_document.tree(), m_list, problem.location.item) == m_path;
 }
@@ -420,15 +486,8 @@ std::set<int> StepForm::entriesWithUndefinedNames(const StepField &field) const
 {
     std::set<int> entries;
     for (const ChannelProblem &problem : m_problems) {
-        if (!problem.is("unquoted-text"_code) || !isAtField(problem, field))
-            continue;
-        const std::optional<mapping::FieldRule> rule = mapping::fieldRuleOf(*step());
-        if (!rule)
+        if (!m_hasPickers && problem.is("unquoted-text"_code) && isAtField(problem, field))
             entries.insert(problem.location.line);
-        for (int row = 0; rule && row < rule->test.values.size(); ++row) {
-            if (!rule->test.values[row].startsWith(u'\''))
-                entries.insert(row + 1);
-        }
     }
     return entries;
 }
@@ -436,7 +495,8 @@ std::set<int> StepForm::entriesWithUndefinedNames(const StepField &field) const
 void StepForm::showWarning(Row &row, const PropertyTree &step)
 {
     const StepField &field = row.input->field();
-    if (field.path == "values" && isShown(field, step) && comparesComponentWithField(step)) {
+    const bool hasValues = field.path == "values" || field.input == StepField::Input::Condition;
+    if (hasValues && comparesComponentWithField(step)) {
         row.problem->setKind(ErrorLine::Kind::Warning);
         row.problem->setText(
             tr("%1 is one component, so it never contains ^ or ~. Test the whole field instead.")
@@ -444,12 +504,9 @@ void StepForm::showWarning(Row &row, const PropertyTree &step)
         return row.problem->show();
     }
 
-    const std::set<int> entries = isShown(row.input->field(), step)
-        ? entriesWithUndefinedNames(row.input->field())
-        : std::set<int>();
-    const auto other = std::ranges::find_if(m_problems, [&](const ChannelProblem &problem) {
-        return !problem.is("unquoted-text"_code) && isAtField(problem, row.input->field());
-    });
+    const std::set<int> entries = entriesWithUndefinedNames(field);
+    const auto other = std::ranges::find_if(
+        m_problems, [&](const ChannelProblem &problem) { return isAtField(problem, field); });
     if (entries.empty() && other == m_problems.end())
         return;
     row.problem->setKind(entries.empty() && other->isError() ? ErrorLine::Kind::Error
@@ -459,28 +516,6 @@ void StepForm::showWarning(Row &row, const PropertyTree &step)
                              : tr("%1 contains an undefined name. Literal text needs quotes.")
                                    .arg(entryText(row.input->field(), step, *entries.begin())));
     row.problem->show();
-}
-
-void StepForm::offerQuotes(Row &row, const PropertyTree &step, std::set<int> entries)
-{
-    PropertyTree tried = step;
-    row.unquoted = std::move(entries);
-    row.quotes->setVisible(!row.unquoted.empty()
-                           && ui::putInQuotes(row.input->field(), tried, row.unquoted));
-}
-
-void StepForm::putInQuotes(Row &row)
-{
-    const StepField field = row.input->field();
-    const std::set<int> entries = row.unquoted;
-    m_document.endMerging();
-    edit(tr("Put in quotes"), field.path,
-         [&](PropertyTree &step) { ui::putInQuotes(field, step, entries); });
-    m_document.endMerging();
-    forgetProblems(field);
-    row.input->setFocus();
-    if (const std::optional<PropertyTree> shown = shownStep())
-        check(row, *shown);
 }
 
 void StepForm::forgetProblems(const StepField &field)
@@ -521,9 +556,18 @@ void StepForm::edit(const QString &text, const QByteArray &path,
 RuleContext StepForm::ruleContext() const
 {
     RuleContext context = ruleContextAt(m_document.tree(), m_list, m_path);
-    if (m_inbound && context.formats.inbound.kind != mapping::Format::Kind::Hl7) {
+    if (context.formats.inbound.kind == mapping::Format::Kind::Hl7)
+        return context;
+
+    if (m_inbound) {
         context.fields = m_inbound->fields();
         context.fieldAt = [this](const mapping::Path &path) { return m_inbound->fieldAt(path); };
+    }
+    // Another sample may have had these.
+    if (const auto rule = step() ? mapping::fieldRuleOf(*step()) : std::nullopt) {
+        context.fields.push_back(rule->test.field);
+        for (const mapping::FieldTest &key : rule->where)
+            context.fields.push_back(key.field);
     }
     return context;
 }
@@ -653,8 +697,10 @@ void StepForm::focusFirst()
 {
     if (m_stack->currentWidget() == m_script)
         m_script->setFocus();
-    else if (!m_rows.empty())
-        m_rows.front().input->setFocus();
+    else if (const auto first = std::ranges::find_if(
+                 m_rows, [](const Row &row) { return !row.input->isHidden(); });
+             first != m_rows.end())
+        first->input->setFocus();
 }
 
 void StepForm::goToField(const QByteArray &name)
@@ -662,8 +708,11 @@ void StepForm::goToField(const QByteArray &name)
     if (m_stack->currentWidget() == m_script && name == "script")
         m_script->setFocus();
     for (const Row &row : m_rows) {
-        const QByteArray &path = row.input->field().path;
-        if (path != name || row.input->isHidden())
+        const StepField &field = row.input->field();
+        const bool hasIt = field.input == StepField::Input::Condition
+            ? name == "field" || name == "values"
+            : name == field.path;
+        if (!hasIt || row.input->isHidden())
             continue;
         if (!row.input->isAncestorOf(QApplication::focusWidget()))
             row.input->setFocus();

@@ -86,16 +86,19 @@ private:
     {
         StepInput *input = nullptr;
         ColorLabel *label = nullptr;
-        QWidget *below = nullptr; ///< Holds the error below the input.
         ErrorLine *problem = nullptr;
-        LinkButton *quotes = nullptr; ///< Quotes the entries in `unquoted`.
-        std::set<int> unquoted = {};
     };
 
     const PropertyTree *step() const;
     void refresh();
     void build(StepKind kind);
     void addRow(const StepField &field);
+    StepInput *makeInput(const StepField &field);
+    void finishInput(size_t row);
+    bool fitsPickers(const PropertyTree &step) const;
+    /// Returns whether `field` applies to `step` and to the form in which its condition is shown.
+    bool isInForm(const StepField &field, const PropertyTree &step) const;
+    void changeToScript();
     RuleContext ruleContext() const;
     bool readsRaw() const;
     /// Returns the search for the messages that meet the step's condition, or an empty string.
@@ -108,8 +111,6 @@ private:
     void check(Row &row, const PropertyTree &step);
     void showProblem(Row &row, const std::optional<StepProblem> &problem);
     void showWarning(Row &row, const PropertyTree &step);
-    void offerQuotes(Row &row, const PropertyTree &step, std::set<int> entries);
-    void putInQuotes(Row &row);
     bool isAtField(const ChannelProblem &problem, const StepField &field) const;
     std::set<int> entriesWithUndefinedNames(const StepField &field) const;
     /// Discards the problems found in the field's previous value.
@@ -125,6 +126,7 @@ private:
     StepPath m_path;
     StepKind m_kind = StepKind::Unknown;
     RuleChoices m_ruleChoices;
+    bool m_hasPickers = false; ///< Otherwise a rule has the Field, Condition and Values of OIE.
     std::vector<Row> m_rows;
     StepInput *m_entered = nullptr; ///< The input that last had the focus.
     bool m_isScriptEntered = false; ///< Whether it has had the focus for this step.

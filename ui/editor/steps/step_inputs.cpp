@@ -92,6 +92,7 @@ StepInput *makeStepInput(const StepField &field, QWidget *parent)
     case StepField::Input::Values:
     case StepField::Input::ComparedValues:
     case StepField::Input::Replacements: return new RowsInput(field, parent);
+    case StepField::Input::Condition: // See ConditionInput.
     case StepField::Input::Line:
     case StepField::Input::File:
     case StepField::Input::Script: break;

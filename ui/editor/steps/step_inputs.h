@@ -33,6 +33,10 @@ public:
     void setInvalid(bool isInvalid);
     /// Returns whether the user is in the middle of an entry.
     virtual bool isTyping() const;
+    /// Returns whether the user is on the way to a part that is still blank, which is no error yet.
+    virtual bool awaitsEntry() const { return false; }
+    /// Returns why the entry is incomplete or refused, if only the input can tell.
+    virtual std::optional<StepProblem> problem() const { return std::nullopt; }
 
 Q_SIGNALS:
     /// The user changed the value. Emitted for each keystroke.

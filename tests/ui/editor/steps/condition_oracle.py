@@ -14,6 +14,7 @@ import random
 import re
 import sys
 from dataclasses import dataclass, replace
+from decimal import Decimal
 
 NUMBER_FIELD = 60  # Each segment gets its position here, so that a row has something to copy.
 SINGLE_SEGMENTS = "MSH MSA EVN PID PD1 PV1 PV2 SCH TXA QRD QRF QAK QPD".split()
@@ -28,15 +29,29 @@ REPEATING_FIELDS = {
 }
 ESCAPES = {"F": "|", "S": "^", "R": "~", "T": "&", "E": "\\", ".br": "\n"}
 
-# Each operator with its position in a rule's form, and its spellings.
+# Each operator with its spellings.
 SPELLINGS = {
-    "is not empty": (0, ["is not empty", "exists", '!= ""', 'is not ""']),
-    "is empty": (1, ["is empty", "does not exist", '= ""', 'is ""']),
-    "is": (2, ["is", "=", "=="]),
-    "is not": (3, ["is not", "!="]),
-    "contains": (4, ["contains"]),
-    "does not contain": (5, ["does not contain"]),
+    "is not empty": ["is not empty", "exists", '!= ""', 'is not ""'],
+    "is empty": ["is empty", "does not exist", '= ""', 'is ""'],
+    "is": ["is", "="],
+    "is not": ["is not", "!="],
+    "contains": ["contains"],
+    "does not contain": ["does not contain"],
+    "starts with": ["starts with", "begins with"],
+    "does not start with": ["does not start with"],
+    "ends with": ["ends with"],
+    "does not end with": ["does not end with"],
+    "matches": ["matches", "~"],
+    "does not match": ["does not match", "!~"],
+    "is exactly": ["is exactly", "=="],
+    "is not exactly": ["is not exactly"],
+    "<": ["<", "is less than"],
+    "<=": ["<=", "is at most"],
+    ">": [">", "is greater than"],
+    ">=": [">=", "is at least"],
 }
+ORDERS = {"<": [-1], "<=": [-1, 0], ">": [1], ">=": [0, 1]}
+NUMBER = r"[-+]?(?:\d+\.?\d*|\.\d+)"
 
 
 def segments_of(message):
@@ -64,6 +79,23 @@ def leading_parts(value):
     return [unescaped(value[: match.start()]) for match in re.finditer(r"[&^]|\Z", value)]
 
 
+def is_in_order(text, operator, bound):
+    """A bound of eight digits is a day, and any other a number."""
+    if re.fullmatch(r"\d{8}", bound):
+        if not re.match(r"(\d\d){2,7}([.+-]|\Z)", text):
+            return False
+        own = re.match(r"\d*", text)[0][:8]
+        if len(own) < 8 and bound.startswith(own):
+            return False
+        return (own > bound[: len(own)]) - (own < bound[: len(own)]) in ORDERS[operator]
+
+    number = re.fullmatch(rf"\s*({operator[0]}?)(=?)\^?\s*({NUMBER})\s*", text)
+    if not number:
+        return False
+    order = Decimal(number[3]).compare(Decimal(bound))
+    return order in ORDERS[operator] or (order == 0 and bool(number[1]) and not number[2])
+
+
 @dataclass
 class Condition:
     segment: str
@@ -77,29 +109,38 @@ class Condition:
     @staticmethod
     def of_label(label):
         operators = "|".join(sorted(SPELLINGS, key=len, reverse=True))
-        quoted = r'"(?:[^"]|"")*"' + r"|'[^']*'"
+        value = r'"(?:[^"]|"")*"' + r"|'[^']*'|" + NUMBER
         match = re.fullmatch(
-            rf"(?:(any|every|no) )?(\w{{3}})-(\d+)(?:\.(\d+))? ({operators})((?:,? (?:{quoted}))*)",
+            rf"(?:(any|every|no) )?(\w{{3}})-(\d+)(?:\.(\d+))? ({operators})"
+            rf"((?:,? (?:{value}))*)( in any case)?",
             label,
         )
         if not match:
             return None
         values = [
-            text[1:-1] if text[0] == "'" else text[1:-1].replace('""', '"')
-            for text in re.findall(quoted, match[6])
+            text[1:-1].replace('""', '"') if text[0] == '"' else text.strip("'")
+            for text in re.findall(value, match[6])
         ]
-        return Condition(
-            match[2], int(match[3]), int(match[4] or 0), match[5], values, match[1] or ""
-        )
+        place = match[2], int(match[3]), int(match[4] or 0)
+        return Condition(*place, match[5], values, match[1] or "", bool(match[7]))
 
     def passes(self, value):
-        fold = str.lower if self.ignores_case else str
+        fold = str.lower if self.ignores_case and "exactly" not in self.operator else str
         parts = [fold(part) for part in leading_parts(value)]
         values = [fold(wanted) for wanted in self.values]
         if "empty" in self.operator:
             holds = parts[-1] == ""
         elif "contain" in self.operator:
             holds = any(wanted in parts[-1] for wanted in values)
+        elif "start" in self.operator:
+            holds = parts[-1].startswith(tuple(values))
+        elif "end" in self.operator:
+            holds = any(part.endswith(tuple(values)) for part in parts)
+        elif "match" in self.operator:
+            flags = re.M | re.A | (re.I if self.ignores_case else 0)
+            holds = any(re.search(each, part, flags) for each in self.values for part in parts)
+        elif self.operator in ORDERS:
+            holds = any(is_in_order(part, self.operator, values[0]) for part in parts)
         else:
             holds = any(wanted in parts if wanted else parts[-1] == "" for wanted in values)
         return holds != ("not" in self.operator)
@@ -112,7 +153,7 @@ class Condition:
                 (value.split("^") + [""] * self.component)[self.component - 1] for value in values
             ]
 
-        is_negative = self.operator in ("is not", "does not contain", "is empty")
+        is_negative = ("not" in self.operator) != ("empty" in self.operator)
         quantifier = self.quantifier or ("every" if is_negative else "any")
         results = [self.passes(value) for value in values]
         return {"any": any(results), "every": all(results), "no": not any(results)}[quantifier]
@@ -178,38 +219,50 @@ def made_up_case(sample, seed):
         if value.strip("^&") and value.isascii() and not re.search(r"\\[^FSRTE\\]*[.HNX]", value)
     ]
     with_parts = [place for place in places if "^" in place[2]]
-    segment, field, value = chance.choice(chance.choice([places, with_parts]))
+    # The first few seeds already have operators of each kind.
+    operator = list(SPELLINGS)[(7 * seed + 2) % len(SPELLINGS)]
+    numbers = [place for place in places if re.fullmatch(NUMBER, place[2])] or places
+    segment, field, value = chance.choice(
+        numbers if operator in ORDERS else chance.choice([places, with_parts])
+    )
     component = chance.choice([0, 0, chance.randint(1, value.count("^") + 1)])
     parts = leading_parts(value.split("^")[component - 1] if component else value)
 
-    operator = chance.choice(list(SPELLINGS))
-    if "contain" in operator:
-        wanted = parts[-1][chance.randint(0, len(parts[-1]) // 2) :]
+    half = chance.randint(0, len(parts[-1]) // 2)
+    if "contain" in operator or "end" in operator:
+        wanted = parts[-1][half:]
+    elif "start" in operator:
+        wanted = parts[-1][: half + 1]
+    elif "match" in operator:
+        wanted = "^" + re.sub(r"\W", ".", parts[-1][: half + 1]) + r"\w{0,3}"
+    elif operator in ORDERS:
+        is_day = re.match(r"(19|20)\d\d(0[1-9]|1[0-2])(0[1-9]|[12]\d)", value)
+        is_small = re.fullmatch(r"\d{1,3}(\.\d+)?", value)
+        wanted = value[:8] if is_day else value if is_small else "6.5"
     else:
         wanted = chance.choice([part for part in parts if not part.endswith(("^", "&"))] or [""])
-    values = (
-        []
-        if "empty" in operator
-        else [wanted or "other"] + chance.choice([[], [], ["other"], ['""']])
-    )
+    has_case = operator not in ORDERS and not re.search("empty|exactly", operator)
+    ignores_case = has_case and chance.random() < 0.5
+    if has_case and "match" not in operator and chance.random() < 0.5:
+        wanted = wanted.swapcase()
+    others = [] if operator in ORDERS else chance.choice([[], [], ["other"], ['""']])
+    values = [] if "empty" in operator else [wanted or "other"] + others
     separator = chance.choice([", ", ",", " or "])
     typed_values = separator.join(
-        typed_value(value, chance, separator == " or ") for value in values
+        typed_value(value, chance, separator == " or " or "match" in operator) for value in values
     )
 
     name = f"{segment}-{field}" + (f".{component}" if component else "")
     quantifier = chance.choice(["", "", "any", "every", "no"])
-    entry, spellings = SPELLINGS[operator]
+    words = [quantifier, name, chance.choice(SPELLINGS[operator]), typed_values]
+    form = {"field": name, "operator": operator, "values": typed_values, "anyCase": ignores_case}
+    meant = Condition(segment, field, component, operator, values, quantifier, ignores_case)
     return {
         "seed": seed,
         "inputs": [text_of(message) for message in inputs],
-        "meant": vars(Condition(segment, field, component, operator, values, quantifier)),
-        "text": " ".join(filter(None, [quantifier, name, chance.choice(spellings), typed_values])),
-        "form": (
-            None
-            if quantifier or seed % 2
-            else {"field": name, "entry": entry, "values": typed_values}
-        ),
+        "meant": vars(meant),
+        "text": " ".join(filter(None, words + ["in any case" * ignores_case])),
+        "form": None if quantifier or seed % 2 else form,
     }
 
 

@@ -120,13 +120,28 @@ public:
             activate();
         }
     }
+    /// Returns a picker of the current rule, in its first comparison.
+    template<typename Widget>
+    Widget *picker(const char *name) const
+    {
+        return find("step.test")->findChild<Widget *>(QLatin1String(name));
+    }
+    /// Types the Field of a rule, or a whole condition.
     void typeField(const QString &text)
     {
-        auto *field = find<QPlainTextEdit>("step.field");
+        QWidget *field = shows("step.test") ? picker<QWidget>("conditionSubject")
+                                            : find("step.field");
         field->setFocus();
-        field->selectAll();
+        QMetaObject::invokeMethod(field, "selectAll");
         QTest::keyClicks(field, text);
-        QTest::keyClick(field, Qt::Key_Tab);
+        leave(field);
+    }
+    /// Chooses the entry of a rule's picker that has this text, such as the operator "is not".
+    void pick(const QString &text, const char *name = "conditionOperator")
+    {
+        auto *box = picker<QComboBox>(name);
+        MILLRACE_CHECK(box->isVisible() && box->findText(text) >= 0);
+        box->setCurrentIndex(box->findText(text));
         settle();
     }
     void choose(const char *name, int entry)
@@ -136,9 +151,15 @@ public:
         Q_EMIT box->activated(entry);
         settle();
     }
-    /// Replaces the first value.
+    /// Replaces the values in the pickers, or else the first of a Rule Builder.
     void typeValues(const QString &text)
     {
+        if (shows("step.test")) {
+            auto *box = picker<QLineEdit>("conditionValues");
+            box->setFocus();
+            box->setText(text);
+            return leave(box);
+        }
         auto *values = find<QTableWidget>("step.values");
         values->setFocus();
         values->setCurrentCell(0, 0);
@@ -168,17 +189,26 @@ public:
         }
     }
 
-    /// Returns what the source makes of each input. If MILLRACE_MAPPINGS_FOLDER is set, this also
-    /// writes a folder there for tests/tools/mappings_on_oie.py.
-    std::vector<ConnectorMessage> run(const QByteArrayList &inputs)
+    /// Returns what becomes of each input, with the reply to its sender.
+    std::vector<PreviewOutput> preview(const QByteArrayList &inputs)
+    {
+        return preview(inputs, m_document->channel());
+    }
+    std::vector<PreviewOutput> preview(const QByteArrayList &inputs, const ChannelConfig &channel)
     {
         std::vector<RawMessage> messages(size_t(inputs.size()));
         for (size_t at = 0; at < messages.size(); ++at)
             messages[at].content = inputs[qsizetype(at)];
         const PreviewResult result = *await(m_services.preview.preview(
-            {{.channel = m_document->channel(), .timeout = std::chrono::seconds(60)}, messages}));
+            {{.channel = channel, .timeout = std::chrono::seconds(60)}, messages}));
+        return result.outputs;
+    }
+    /// Returns what the source makes of each input. If MILLRACE_MAPPINGS_FOLDER is set, this also
+    /// writes a folder there for tests/tools/mappings_on_oie.py.
+    std::vector<ConnectorMessage> run(const QByteArrayList &inputs)
+    {
         std::vector<ConnectorMessage> sources;
-        for (const auto &output : result.outputs)
+        for (const auto &output : preview(inputs))
             sources.push_back(output.messages.at(0).connectorMessages.at(0));
         if (qEnvironmentVariableIsSet("MILLRACE_MAPPINGS_FOLDER") && !sources.empty())
             writeForOie(inputs, sources);
@@ -197,6 +227,17 @@ public:
     }
 
 private:
+    // Tab would take a completion.
+    void leave(QWidget *box)
+    {
+        settle();
+        if (QWidget *completions = QApplication::activePopupWidget())
+            completions->close();
+        box->clearFocus();
+        steps().view()->setFocus();
+        settle();
+    }
+
     void writeForOie(const QByteArrayList &inputs, const std::vector<ConnectorMessage> &results)
     {
         const QDir folder(u"%1/%2_%3"_s.arg(qEnvironmentVariable("MILLRACE_MAPPINGS_FOLDER"),

@@ -7,11 +7,13 @@
 #include "ui/common/document/data_type_edits.h"
 #include "ui/common/document/table_edits.h"
 #include "ui/common/widgets/code_table_editor.h"
+#include "ui/common/widgets/error_line.h"
 #include "ui/common/widgets/link_button.h"
 #include "ui/common/widgets/message_bar.h"
 #include "ui/editor/steps/mapping_table/row_text.h"
 #include "ui/editor/steps/rule_fields.h"
 
+#include <QCheckBox>
 #include <QClipboard>
 #include <QPushButton>
 
@@ -25,8 +27,6 @@ using namespace millrace::ui::test;
 
 constexpr StepList filter{0, StepPart::Filter};
 constexpr StepList transformer{0, StepPart::Transformer};
-enum ConditionEntry { Exists, DoesNotExist, Equals, DoesNotEqual, Contains };
-enum ItemsEntry { Any, Every, Position };
 
 const QByteArray header = "MSH|^~\\&|A|B|C|D|20260101||ADT^A01|1|P|2.5\r";
 const QByteArray patient = "PID|1||9^^^^SS~1^^^^MR\rPV1|1|I\rOBR|1\r";
@@ -57,17 +57,48 @@ class TestConditions : public QObject
 {
     Q_OBJECT
 
-    void addRule(const QString &field, ConditionEntry condition, const QString &values = {})
+    void addRule(const QString &field, const QString &test, const QString &values)
     {
         m_editor->add(StepKind::RuleBuilder);
-        fill(field, condition, values);
+        fillRule(field, test, values);
     }
-    void fill(const QString &field, ConditionEntry condition, const QString &values)
+    void addRule(const QString &condition)
+    {
+        m_editor->add(StepKind::RuleBuilder);
+        m_editor->typeField(condition);
+    }
+    void fillRule(const QString &field, const QString &test, const QString &values)
     {
         m_editor->typeField(field);
-        m_editor->choose("step.condition", condition);
-        if (!values.isEmpty())
-            m_editor->typeValues(values);
+        m_editor->pick(test);
+        m_editor->typeValues(values);
+    }
+    QString problem() const
+    {
+        const auto *line = m_editor->find<ErrorLine>("step.test.problem");
+        return line->isVisible() ? line->text() : QString();
+    }
+    // Returns the rules that a released version has saved in a folder of this test.
+    static std::vector<PropertyTree> savedRules(const QString &path)
+    {
+        QFile file(QString::fromUtf8(MILLRACE_TEST_DATA "/ui/editor/steps/data/") + path);
+        MILLRACE_CHECK(file.open(QIODevice::ReadOnly));
+        return authoring::readElement(file.readAll())
+            ->find("sourceConnector/filter/elements")
+            ->children;
+    }
+    // Returns a rule of version 1.5 for HL7 with these keys and this comparison.
+    static PropertyTree ruleOf15(const QString &keys, const QString &comparison)
+    {
+        PropertyTree rule = savedRules(u"conditions_1_5/where/channel.xml"_s).front();
+        const QString code = rule.string("field");
+        rule.set(
+            "field",
+            u"(function () {\n    var tested = texts(msg, [%1]);\n    return (tested.length > 0 "
+            "? tested : ['']).some(function (value) { return %2; });\n    %3"_s
+                .arg(keys, comparison, code.mid(code.indexOf(u"function texts")))
+                .toUtf8());
+        return rule;
     }
     // Returns + for each input that is accepted, - if it is filtered, and ! if it fails.
     QByteArray verdicts(const QByteArrayList &inputs)
@@ -104,11 +135,16 @@ class TestConditions : public QObject
         QTest::mouseClick(view->viewport(), Qt::LeftButton, {}, rect.center());
         StepsEditor::settle();
     }
-    void confirmCondition()
+    // Fills in the condition that the form of a row has just added.
+    void fillCondition(const QString &field, const QString &test, const QString &values)
     {
-        keepScreen("dialog");
-        m_editor->find<QPushButton>("conditionOk")->click();
-        m_editor->activate();
+        const QWidget *line = m_editor->find("rowCondition");
+        line->findChild<QLineEdit *>(u"conditionSubject"_s)->setText(field);
+        line->findChild<QComboBox *>(u"conditionOperator"_s)->setCurrentText(test);
+        auto *box = line->findChild<QLineEdit *>(u"conditionValues"_s);
+        box->setText(values);
+        QTest::keyClick(box, Qt::Key_Return);
+        StepsEditor::settle();
     }
     void keepScreen(const char *name)
     {
@@ -138,23 +174,23 @@ private Q_SLOTS:
     {
         const QByteArrayList inputs{sample, header + potassium, header + sodium, header};
         m_editor->start(filter, sample);
-        addRule(u"OBX-8"_s, Equals, u"HH"_s);
+        addRule(u"OBX-8"_s, u"is"_s, u"HH"_s);
         QCOMPARE(m_editor->labels(), QStringList(u"any OBX-8 is \"HH\""_s));
         QCOMPARE(result(), u"Would accept (tested: N, HH, '')"_s);
         QCOMPARE(verdicts(inputs), "++--");
-        m_editor->choose("step.condition", DoesNotEqual);
+        m_editor->pick(u"is not"_s);
         QCOMPARE(m_editor->labels(), QStringList(u"no OBX-8 is \"HH\""_s));
         QCOMPARE(verdicts(inputs), "--++");
-        m_editor->choose("step.items", Every);
-        m_editor->choose("step.items", Any);
+        m_editor->pick(u"any"_s, "conditionQuantifier");
         QCOMPARE(verdicts(inputs), "+-++");
 
-        m_editor->choose("step.items", Position);
+        m_editor->typeField(u"OBX[1]-8[1]"_s);
         QCOMPARE(m_editor->labels(), QStringList(u"OBX[1]-8[1] is not \"HH\""_s));
         QCOMPARE(result(), u"Would accept (tested: N)"_s);
-        m_editor->choose("step.items", Every);
-        m_editor->choose("step.condition", Equals);
+        m_editor->pick(u"is"_s);
         m_editor->typeField(u"OBX-2 where OBX-3.1 is not PDF and OBX-5 exists"_s);
+        m_editor->pick(u"every"_s, "conditionQuantifier");
+        keepScreen("where");
         m_editor->typeValues(u"NM, ${none}"_s);
         QCOMPARE(
             m_editor->labels().front(),
@@ -165,8 +201,8 @@ private Q_SLOTS:
     void aSecondRuleTestsTheSameItem()
     {
         m_editor->start(filter, sample);
-        addRule(u"OBX-3"_s, Equals, u"NA"_s);
-        addRule(u"OBX-8"_s, Equals, u"HH"_s);
+        addRule(u"OBX-3"_s, u"is"_s, u"NA"_s);
+        addRule(u"OBX-8"_s, u"is"_s, u"HH"_s);
         keepScreen("same");
         QCOMPARE(m_editor->labels().last(), u"any OBX-8 is \"HH\" where OBX-3 is \"NA\""_s);
         QCOMPARE(verdicts({sample}), "-");
@@ -178,7 +214,7 @@ private Q_SLOTS:
         m_editor->steps().setCurrent({1});
         m_editor->choose("step.sameItem", 1);
         QCOMPARE(m_editor->labels().last(), u"any OBX-8 is \"HH\""_s);
-        addRule(u"OBX-8"_s, Equals, u"N"_s);
+        addRule(u"OBX-8"_s, u"is"_s, u"N"_s);
         QCOMPARE(verdicts({sample}), "+");
     }
 
@@ -189,8 +225,8 @@ private Q_SLOTS:
             StepsEditor::settle();
         };
         m_editor->start(filter, sample);
-        addRule(u"OBX-3"_s, Equals, u"NA"_s);
-        addRule(u"OBX-8"_s, Equals, u"HH"_s);
+        addRule(u"OBX-3"_s, u"is"_s, u"NA"_s);
+        addRule(u"OBX-8"_s, u"is"_s, u"HH"_s);
         setJoin(RuleJoin::Or);
         QCOMPARE(verdicts({header + potassium, header + sodium, header + report}), "++-");
         setJoin(RuleJoin::And);
@@ -235,7 +271,7 @@ private Q_SLOTS:
         m_editor->steps().clearTarget(); // The page does not leave a text that it has refused.
 
         m_editor->start(filter, sample);
-        addRule(u"OBX-5 where OBX-3.1 is K or OBX-3.1 is NA"_s, Equals, u"140"_s);
+        addRule(u"OBX-5 where OBX-3.1 is K or OBX-3.1 is NA"_s, u"is"_s, u"140"_s);
         QCOMPARE(verdicts({sample}), ""); // What is refused does not compile.
     }
 
@@ -245,27 +281,28 @@ private Q_SLOTS:
         for (const auto &[field, value] :
              {std::pair(u"PID-2.1"_s, u"PID-4.1"_s), {u"PID-10"_s, u"Hispanic or Latino"_s}}) {
             m_editor->start(filter, input);
-            addRule(field, Equals, value);
+            addRule(field, u"is"_s, value);
             QCOMPARE(verdicts({input}), "");
-            m_editor->find<LinkButton>("step.values.quotes")->click();
-            StepsEditor::settle();
+            QVERIFY(problem().contains(quotedConstant(value)));
+            m_editor->typeValues(quotedConstant(value));
             QCOMPARE(verdicts({input, sample}), "+-");
 
             m_editor->start(filter, input);
             m_editor->add(StepKind::RuleBuilder);
             m_editor->typeField(field + u" == "_s + value);
-            QVERIFY(m_editor->shows("step.field.problem"));
+            QVERIFY(!problem().isEmpty());
             QCOMPARE(m_editor->labels().front(), field + u" == "_s + value);
             QCOMPARE(verdicts({input}), "");
-            m_editor->find<LinkButton>("step.field.quotes")->click();
-            StepsEditor::settle();
+            m_editor->typeField(field + u" == "_s + quotedConstant(value));
             QCOMPARE(verdicts({input, sample}), "+-");
 
             m_editor->start(transformer, input);
             m_editor->typeRow(u"PID-1"_s, u"2 only if %1 = %2"_s.arg(field, value));
             QCOMPARE(output(input), input);
-            m_editor->find<MessageBar>("stepsNotice")->findChildren<LinkButton *>().last()->click();
-            StepsEditor::settle();
+            QVERIFY(
+                m_editor->find<MessageBar>("stepsAnswer")->text().contains(quotedConstant(value)));
+            m_editor->steps().clearTarget();
+            m_editor->typeRow(u"PID-1"_s, u"2 only if %1 = %2"_s.arg(field, quotedConstant(value)));
             QVERIFY(output(input).contains("PID|2|"));
         }
     }
@@ -288,6 +325,8 @@ private Q_SLOTS:
         row("HL7V2", "no OBX-8 is HH where OBX-3 is K", results, "-+++");
         row("HL7V2", "PID-3.1 is 1 where PID-3.5 is MR", {sample, header + "PID|||1^^^^SS~2^^^^MR"},
             "+-");
+        row("HL7V2", "OBX-5 > 6.5 where OBX-3 starts with k in any case", results, "+---");
+        row("HL7V2", "OBX-3 matches ^[KN]{1,2}A$", results, "++--");
         row("HL7V2", "NTE exists", results, "+---");
         row("HL7V2", "PRT-4 is OP", {header + "PRT||||OP", sample}, "+-");
         row("HL7V2", "OBX-5 is \"a^b\"",
@@ -362,8 +401,10 @@ private Q_SLOTS:
                             [&](PropertyTree &tree) {
                                 *tree.child("sourceConnector") = *saved.child("sourceConnector");
                             });
+            if (m_editor->shows("stepsOutdated"))
+                m_editor->find("stepsOutdated")->findChild<LinkButton *>()->click();
             if (hasRules)
-                addRule(u"MSH-3 is not unheard-of"_s, DoesNotEqual);
+                addRule(u"MSH-3 is not unheard-of"_s);
             else
                 m_editor->typeRow(u"${new}"_s, u"MSH-3 only if MSH-3 is not unheard-of"_s);
             m_editor->answer(0);
@@ -376,34 +417,102 @@ private Q_SLOTS:
         }
     }
 
-    void aRuleOfVersion15KeepsItsOutcomeWhileItFollowsAnEditedOne()
+    void savedRulesKeepTheirCodeUntilTheyAreEdited()
     {
-        const auto field = [](const QString &name) {
-            return Path{{u"OBX"_s}, {name}, {name + u".1"_s}};
-        };
-        const FieldTest code{field(u"OBX.3"_s), "EQUALS", {u"'K'"_s}};
-        const FieldTest unit{field(u"OBX.6"_s), "EQUALS", {uR"('10\\S\\9/L')"_s}};
-        std::vector<PropertyTree> rules(2, newStep(StepKind::RuleBuilder, StepPart::Filter));
-        setFieldRule(rules[0], {{Format::Kind::Hl7}, code, {}, true, Meaning::Former});
-        setFieldRule(rules[1], {{Format::Kind::Hl7}, unit, {code}, true, Meaning::Former});
+        std::vector<PropertyTree> rules = savedRules(u"conditions_1_5/same_item/channel.xml"_s);
+        rules.append_range(savedRules(u"rules_1_6.xml"_s));
+        QStringList labels;
+        for (PropertyTree &rule : rules) {
+            QVERIFY(fieldRuleOf(rule));
+            labels << fieldRuleOf(rule)->label();
+            PropertyTree changed = rule;
+            changed.set("field", rule.value("field").replace('\n', ' '));
+            QVERIFY(fieldRuleOf(changed) == fieldRuleOf(rule));
+            for (const char *code : {"n++", "(tested", "(msg"}) {
+                changed.set("field", rule.value("field").replace(code, QByteArray(code) + " + 1"));
+                QVERIFY2(!fieldRuleOf(changed), code);
+            }
+        }
+        QCOMPARE(
+            labels.mid(2).join(u'\n'),
+            uR"x(every OBX-2 is "NM", ${none} where (OBX-3.1 is not "PDF" and OBX-5 is not empty)
+any /*/n/g is empty where /*/n/@use is not "a"
+SV1-1 contains "9921"
+any $.id.v is "1" where $.id.k is "MR"
+any flag is "HH")x"_s);
+
         m_editor->start(filter, sample,
                         [&](PropertyTree &tree) { insertSteps(tree, filter, {0}, rules); });
-
-        const QByteArrayList inputs{header + "OBX|||K|||10\\S\\9/L", header + "OBX|||K|||10^9/L"};
-        QCOMPARE(verdicts(inputs), "+-");
-        m_editor->steps().setCurrent({0});
-        m_editor->typeValues(u"K, NA"_s);
-        QVERIFY(m_editor->labels().last().endsWith(uR"(where OBX-3.1 is "K", "NA")"));
-        QCOMPARE(verdicts(inputs), "+-");
+        m_editor->edit([](PropertyTree &tree) { removeRules(tree, filter, {{3}}); });
+        for (const int row : {0, 1, 2}) {
+            QCOMPARE(stepElement(m_editor->document().tree(), filter, {row})->value("field"),
+                     rules[size_t(row)].value("field"));
+        }
     }
 
-    void aComparisonOfNumbersIsRefusedWithAdvice()
+    void aRuleOfVersion15WithoutAnEquivalentRunsAsJavaScript()
+    {
+        const PropertyTree rule = ruleOf15(u"'OBX', 'OBX.6', 'OBX.6.1'"_s, u"value == '10^9/L'"_s);
+        m_editor->start(filter, sample,
+                        [&](PropertyTree &tree) { insertSteps(tree, filter, {0}, {rule}); });
+        QVERIFY(!fieldRuleOf(rule) && m_editor->shows("step.field"));
+        QCOMPARE(verdicts({header + "OBX||||||10\\S\\9/L", header + "OBX||||||10^9/L"}), "--");
+    }
+
+    void aRuleKeepsTestPatientsOutInAnyCase()
+    {
+        const QByteArrayList inputs{header + "PID|||||ZZTEST1^A", header + "PID|||||zzTest^A",
+                                    header + "PID|||||Doe^ZZTEST"};
+        m_editor->start(filter, sample);
+        addRule(u"PID-5.1 does not start with ZZTEST"_s);
+        QCOMPARE(m_editor->picker<QComboBox>("conditionOperator")->currentText(),
+                 u"does not start with"_s);
+        QCOMPARE(verdicts(inputs), "-++");
+        m_editor->picker<QCheckBox>("conditionAnyCase")->click();
+        QCOMPARE(m_editor->labels().front(), u"no PID-5.1 starts with \"ZZTEST\" in any case"_s);
+        QCOMPARE(verdicts(inputs), "--+");
+        keepScreen("case");
+
+        m_editor->pick(u"JavaScript…"_s);
+        QVERIFY(m_editor->shows("stepScript"));
+        QCOMPARE(verdicts(inputs), "--+");
+        m_editor->document().undoStack()->undo();
+        StepsEditor::settle();
+        QVERIFY(m_editor->picker<QCheckBox>("conditionAnyCase")->isChecked());
+    }
+
+    void whatCannotBeTestedIsRefusedAtItsField()
+    {
+        for (const auto &[condition, advice] : {std::pair("OBX-5 > high", "neither a number"),
+                                                {"OBX-5 matches \\AK", "Use ^ and $"},
+                                                {"OBX-5 matches (?i)k", "in any case"},
+                                                {"OBX-5 matches (?<=a)b", "(?<="},
+                                                {"OBX-5 matches a++", "OIE would read +"},
+                                                {"OBX-5 matches (a", "not a valid"},
+                                                {"OBX-5 is not ZZ*", "no wildcard"},
+                                                {"OBX-5", "needs a value"},
+                                                {"patient name", "is not a field"}}) {
+            m_editor->start(filter, sample);
+            addRule(QLatin1String(condition));
+            QVERIFY2(problem().contains(QLatin1String(advice)), qPrintable(problem()));
+            QCOMPARE(verdicts({sample}), "");
+        }
+    }
+
+    void aFieldThatIsJavaScriptHasTheFormOfARuleBuilder()
     {
         m_editor->start(filter, sample);
-        m_editor->add(StepKind::RuleBuilder);
-        m_editor->typeField(u"OBX-5 > 100"_s);
-        QVERIFY(m_editor->shows("step.field.problem") && !m_editor->shows("step.field.quotes"));
-        QCOMPARE(verdicts({sample}), "");
+        addRule(u"${ward}"_s);
+        QCOMPARE(m_editor->find<QPlainTextEdit>("step.field")->toPlainText(), u"$('ward')"_s);
+        m_editor->typeField(u"'PID-5.1 is not ZZTEST'"_s);
+        QTRY_VERIFY(m_editor->shows("step.field.problem"));
+        QVERIFY(m_editor->find<ErrorLine>("step.field.problem")->text().contains(u"and no field"));
+        m_editor->typeField(u"OBX-5 >= 140"_s);
+        QVERIFY(m_editor->shows("step.test") && !m_editor->shows("step.field"));
+        QCOMPARE(verdicts({sample, header + potassium}), "+-");
+        m_editor->typeField(
+            u"OBX-5 >= 1 where OBX-3 matches n and OBX-2 ends with m in any case"_s);
+        QCOMPARE(problem(), QString());
     }
 
     void rowsChangeEachPatientButNeverMixThem()
@@ -438,19 +547,14 @@ private Q_SLOTS:
     void aRuleOnAComponentTestsEachPatient()
     {
         m_editor->start(filter, sample);
-        addRule(u"PV1-3.1"_s, DoesNotEqual, u"PSY"_s);
+        addRule(u"PV1-3.1"_s, u"is not"_s, u"PSY"_s);
         QCOMPARE(verdicts({header + "PV1|||ICU\rPV1|||PSY\r", header + "PV1|||ICU\r"}), "-+");
     }
 
     void aRuleOfVersion15SaysWhatItReads()
     {
-        FieldRule old{{mapping::Format::Kind::Hl7},
-                      {{{u"OBX"_s}, {u"OBX.5"_s}, {u"OBX.5.1"_s}}, "CONTAINS", {u"'MRSA'"_s}},
-                      {},
-                      true,
-                      Meaning::Former};
-        PropertyTree rule = newStep(StepKind::RuleBuilder, StepPart::Filter);
-        setFieldRule(rule, old);
+        const PropertyTree rule = ruleOf15(u"'OBX', 'OBX.5', 'OBX.5.1'"_s,
+                                           u"value.indexOf('MRSA') >= 0"_s);
         m_editor->start(filter, sample,
                         [&](PropertyTree &tree) { insertSteps(tree, filter, {0}, {rule}); });
         const QByteArrayList inputs{header + "OBX|||||MRSA", header + "OBX|||||1^MRSA isolated"};
@@ -473,6 +577,7 @@ private Q_SLOTS:
             PropertyTree rule = newStep(StepKind::RuleBuilder, StepPart::Filter);
             rule.set("field", code);
             rule.set("condition", "EQUALS");
+            rule.set("values/string", "'NM'");
             m_editor->start(filter, sample,
                             [&](PropertyTree &tree) { insertSteps(tree, filter, {0}, {rule}); });
             m_editor->typeValues(u"ST"_s);
@@ -483,13 +588,17 @@ private Q_SLOTS:
 
     void aRuleIsReadBackAfterOieHasJoinedItsLines()
     {
-        FieldRule rule{{mapping::Format::Kind::Json}, {{{u"a'"_s}, {u"b"_s, 1}}, "NOT_CONTAIN"}};
-        rule.test.values = {u"'; }) && value.indexOf('"_s, u"f(1, ')')"_s, u"''"_s};
-        rule.where = {{{{u"a'"_s}, {u"k"_s}}, "EQUALS", {u"$('k')"_s}}};
+        FieldRule rule{{mapping::Format::Kind::Json},
+                       {{{u"a'"_s}, {u"b"_s, 1}}, ConditionTest::ContainsNone}};
+        rule.test.values = {u"'; }) && value.indexOf('"_s, u"f(1, ')')"_s, u"'*/  //'"_s};
+        rule.test.letterCase = LetterCase::Ignored;
+        rule.where = {{{{u"a'"_s}, {u"k"_s}}, ConditionTest::Less, {u"$('k')"_s}}};
         const std::optional<FieldRule> read = readFieldRule(
             fieldRuleCode(rule).replace(u'\n', u' '));
         QVERIFY(read && read->test == rule.test && read->where == rule.where);
         QVERIFY(!readFieldRule(fieldRuleCode(rule).replace(u"n++"_s, u"n += 2"_s)));
+        rule.format = {.kind = mapping::Format::Kind::Csv, .hasHeader = true};
+        QVERIFY(readFieldRule(fieldRuleCode(rule).replace(u'\n', u' ')) == rule);
     }
 
     void aDraggedCodeIsComparedWithItsValue()
@@ -497,7 +606,7 @@ private Q_SLOTS:
         m_editor->start(filter, sample);
         m_editor->dropOnEmptyArea(node(u"['OBX'][2]['OBX.2']"_s));
         QCOMPARE(m_editor->labels(), QStringList(u"any OBX-2 is \"ED\""_s));
-        QCOMPARE(m_editor->find<QPlainTextEdit>("step.field")->toPlainText(), u"OBX-2"_s);
+        QCOMPARE(m_editor->picker<QLineEdit>("conditionSubject")->text(), u"OBX-2"_s);
     }
 
     void aDestinationSetFilterDecidesOnce()
@@ -505,7 +614,7 @@ private Q_SLOTS:
         m_editor->start(transformer, sample);
         m_editor->add(StepKind::DestinationSetFilter);
         m_editor->choose("step.behavior", 2);
-        fill(u"OBX-8"_s, DoesNotEqual, u"HH"_s);
+        fillRule(u"OBX-8"_s, u"is not"_s, u"HH"_s);
         QCOMPARE(m_editor->labels().front(), u"Remove all if no OBX-8 is \"HH\""_s);
         QVERIFY2(result().contains(u"tested: N, HH"), qPrintable(result()));
         m_editor->add(StepKind::JavaScript);
@@ -519,7 +628,7 @@ private Q_SLOTS:
     {
         const QByteArray ids = json("{'id':[{'k':'SS','v':9},{'k':'MR','v':1}]}");
         m_editor->start(filter, ids, withType(u"JSON"_s));
-        addRule(u"id.v where id.k is MR"_s, Equals, u"1"_s);
+        addRule(u"id.v where id.k is MR"_s, u"is"_s, u"1"_s);
         QCOMPARE(m_editor->labels().front(), u"any $.id.v is \"1\" where $.id.k is \"MR\""_s);
         QCOMPARE(
             verdicts({ids, json("{'id':{'k':'MR','v':'1'}}"), json("{'id':[null,{'v':1}]}"), "{}"}),
@@ -528,14 +637,14 @@ private Q_SLOTS:
         const QByteArray names =
             "<p xmlns='urn:x'><n use='a'><g>A</g></n><n use='b'><g>B</g></n></p>";
         m_editor->start(filter, names, withType(u"XML"_s));
-        addRule(u"n/g where n/@use is b"_s, Equals, u"B"_s);
+        addRule(u"n/g where n/@use is b"_s, u"is"_s, u"B"_s);
         QCOMPARE(verdicts({names, "<p><n use='a'><g>B</g></n><n use='b'/></p>", "<p/>"}), "+--");
 
         m_editor->start(filter, "mrn,flag\n1,N\n2,HH\n", [](PropertyTree &tree) {
             withType(u"DELIMITED"_s)(tree);
             QVERIFY(setCsvHeader(tree, transformer, TemplateSide::Inbound, true));
         });
-        addRule(u"flag"_s, Equals, u"HH"_s);
+        addRule(u"flag"_s, u"is"_s, u"HH"_s);
         QCOMPARE(m_editor->labels().front(), u"any flag is \"HH\""_s);
         QCOMPARE(verdicts({"mrn,flag\n1,N\n2,HH\n", "Flag,mrn\nN,HH\n", "mrn\n1\n"}), "+-!");
     }
@@ -585,12 +694,14 @@ private Q_SLOTS:
 
     void textThatLooksLikeMoreIsRefused()
     {
-        for (const QString &text : {u"A-${id}"_s, u"ER where PV1-2 is E"_s, u"Dr. PV1-7.2"_s}) {
+        for (const QString &text : {u"A-${id}"_s, u"ER where PV1-2 is E"_s, u"Dr. PV1-7.2"_s,
+                                    u"now"_s, u"null"_s, u"upper(a)"_s}) {
             m_editor->start(transformer, sample);
             m_editor->typeRow(u"PV1-18"_s, text);
             QCOMPARE(output(), sample);
-            m_editor->find<MessageBar>("stepsNotice")->findChildren<LinkButton *>().last()->click();
-            StepsEditor::settle();
+            QVERIFY(m_editor->shows("stepsAnswer"));
+            m_editor->steps().clearTarget();
+            m_editor->typeRow(u"PV1-18"_s, quotedConstant(text));
             QVERIFY(output().contains('|' + text.toUtf8() + '\r'));
         }
     }
@@ -618,8 +729,7 @@ private Q_SLOTS:
         m_editor->typeRow(u"PV1-1"_s, u"ER"_s);
         m_editor->find<QAction>("steps.onlyIf")->trigger();
         m_editor->activate();
-        fill(u"PV1-2"_s, Equals, u"E"_s);
-        confirmCondition();
+        fillCondition(u"PV1-2"_s, u"is"_s, u"E"_s);
         QCOMPARE(cell(ConversionColumn), u"Only if PV1-2 is \"E\""_s);
         QCOMPARE(result(), u"Skipped, keeps 1 (tested: I)"_s);
         QCOMPARE(output(), sample);
@@ -639,8 +749,7 @@ private Q_SLOTS:
         m_editor->typeRow(u"PID-3"_s, u"remove"_s);
         clickConversion();
         m_editor->activate();
-        fill(u"PID-3.5"_s, Equals, u"SS"_s);
-        confirmCondition();
+        fillCondition(u"PID-3.5"_s, u"is"_s, u"SS"_s);
         keepScreen("rows");
         QCOMPARE(output(),
                  header + "PID|1|1|1^^^^MR\rPV1|1|I\rOBR|1\r" + sodium
@@ -657,8 +766,7 @@ private Q_SLOTS:
         m_editor->steps().setCurrent(loop);
         clickConversion();
         m_editor->activate();
-        fill(u"OBX-8"_s, Contains, u"H"_s);
-        confirmCondition();
+        fillCondition(u"OBX-8"_s, u"contains"_s, u"H"_s);
         QCOMPARE(cell(ConversionColumn), u"any OBX-8 contains \"H\""_s);
         m_editor->steps().setCurrent({loop[0], loop[1], 1});
         m_editor->add(StepKind::JavaScript);

@@ -6,6 +6,8 @@
 // MILLRACE_RULES sets the number of seeds, and MILLRACE_RULES_MESSAGES a folder with other HL7
 // messages. See StepsEditor::run() for running the results on OIE.
 #include "engine/authoring/data_types.h"
+#include "engine/authoring/mapping/field_rule.h"
+#include "engine/authoring/mapping/script_text.h"
 #include "engine/authoring/mapping/steps.h"
 #include "engine/model/matching/message_filter.h"
 #include "engine/model/matching/search_text.h"
@@ -78,13 +80,14 @@ struct Search
     QString label;
     ChannelConfig channel;
     QByteArrayList inputs;
+    MessageId firstId = 0; ///< Of the stored `inputs`.
     QMap<QString, QJsonArray> outcomes = {}; ///< For each way of searching and each input.
 };
 
 void runSearches(std::vector<Search> &searches, SqlMessageStore &store, const QString &way)
 {
-    MessageId id = 1;
     for (Search &search : searches) {
+        MessageId id = search.firstId;
         const MessageFilter parsed = parseMessageFilter(search.label, search.channel);
         QVERIFY2(parsed.isValid() && checkSearchToActOn(search.label, search.channel).ok(),
                  qPrintable(search.label + u": "_s + parsed.problem()));
@@ -120,7 +123,14 @@ void runOnEachDatabase(std::vector<Search> &searches)
             batch.markProcessed(id);
         };
         MessageId id = 0;
-        for (const Search &search : searches) {
+        const Search *stored = nullptr;
+        for (Search &search : searches) {
+            if (stored && stored->inputs == search.inputs) {
+                search.firstId = stored->firstId;
+                continue;
+            }
+            stored = &search;
+            search.firstId = id + 1;
             for (const QByteArray &input : search.inputs)
                 add(++id, input, search.channel.source.transformer.inbound.name);
         }
@@ -132,6 +142,28 @@ void runOnEachDatabase(std::vector<Search> &searches)
         QVERIFY(databases.number(u"SELECT count(*) FROM d_mw1"_s) > 0);
         runSearches(searches, *store, u"search, %1 with word lists"_s.arg(name));
     }
+}
+
+void compareWithSearches(std::vector<Search> &searches, const std::vector<QJsonArray> &accepted)
+{
+    runOnEachDatabase(searches);
+    int wrong = 0;
+    for (size_t at = 0; at < searches.size(); ++at) {
+        for (const auto &[way, outcomes] : searches[at].outcomes.asKeyValueRange()) {
+            if (outcomes == accepted[at])
+                continue;
+            for (qsizetype input = 0; input < outcomes.size(); ++input) {
+                if (outcomes.at(input) != accepted[at].at(input)) {
+                    qInfo() << searches[at].label << way << searches[at].inputs[input]
+                            << "rule:" << accepted[at].at(input);
+                }
+            }
+            ++wrong;
+            break;
+        }
+    }
+    qInfo("%d of %zu labels find other messages", wrong, searches.size());
+    QCOMPARE(wrong, 0);
 }
 
 // What conditions on one format are made of. No two texts differ only in case.
@@ -174,13 +206,14 @@ std::vector<Vocabulary> vocabularies()
               "<p xmlns='urn:q'><n>x<g>ann</g>z</n><n u='a'><g>b</g><g>a&amp;b</g></n></p>",
               "<p>\n <n>\n  <g><![CDATA[lee]]></g>\n </n>\n <n/><m>an<!-- c -->n</m>\n</p>",
               "<p><m> </m></p>"},
-             {u"/*/m is \"a\""_s, u"/*/m is empty"_s}},
+             {u"/*/m is \"a\""_s, u"/*/m is \"A\" in any case"_s, u"/*/m is empty"_s}},
             {u"EDI/X12"_s,
              words("SV1-1|SV1-1.2|SV1-2|SV1[2]-1|SV1-3"),
              words("hc|hc^13|13|40|25"),
              {"ST*837~SV1*hc:13:25*40~", interchange + "SV1*hc:14~SV1*:13*25*~", "ST*837~",
               "ST*837~SV1**40~SV1*hc::~", interchange},
-             {u"ISA-6 is \"lab\""_s, u"ISA-6 contains \"lab \""_s}}};
+             {u"ISA-6 is \"lab\""_s, u"ISA-6 ends with \"LAB\" in any case"_s,
+              u"ISA-6 contains \"lab \""_s}}};
 }
 
 class TestGeneratedConditions : public QObject
@@ -211,15 +244,17 @@ class TestGeneratedConditions : public QObject
     QString fillRule(const QJsonObject &form)
     {
         typeRule(form[u"field"].toString());
-        m_editor->choose("step.condition", form[u"entry"].toInt());
+        m_editor->pick(form[u"operator"].toString());
         if (const QString values = form[u"values"].toString(); !values.isEmpty())
             m_editor->typeValues(values);
+        if (form[u"anyCase"].toBool())
+            m_editor->picker<QAbstractButton>("conditionAnyCase")->click();
         return m_editor->labels().front();
     }
 
     QString typeWhereOfRule(const QString &text)
     {
-        return typeRule(u"%1-60 where %2"_s.arg(m_segment, text)).section(u" where "_s, 1);
+        return typeRule(u"%1-60 exists where %2"_s.arg(m_segment, text)).section(u" where "_s, 1);
     }
 
     void typeRow(const QString &target, const QString &source)
@@ -353,10 +388,17 @@ private Q_SLOTS:
             const auto comparison = [&] {
                 QString text = oneOf({{}, {}, u"any "_s, u"every "_s, u"no "_s});
                 text += oneOf(words.fields);
-                text += oneOf({u" is "_s, u" is not "_s, u" contains "_s, u" does not contain "_s});
-                const bool testsEmptiness = !text.contains(u"contain") && chance() % 3 == 0;
-                return QString(
-                    text + (testsEmptiness ? u"empty"_s : quotedConstant(oneOf(words.values))));
+                if (chance() % 6 == 0)
+                    return QString(text + oneOf({u" > 7"_s, u" <= 1.5"_s, u" is not >= 25"_s}));
+                if (chance() % 5 == 0)
+                    return QString(text + oneOf({u" is empty"_s, u" is not empty"_s}));
+                text += oneOf({u" is "_s, u" is not "_s, u" contains "_s, u" does not contain "_s,
+                               u" starts with "_s, u" does not end with "_s, u" matches "_s});
+                const QString value = oneOf(words.values);
+                return QString(text
+                               + (chance() % 2 == 0
+                                      ? quotedConstant(value)
+                                      : quotedConstant(value.toUpper()) + u" in any case"_s));
             };
             QString text = comparison();
             for (const QString &joint : {u" where "_s, u" and "_s}) {
@@ -381,7 +423,7 @@ private Q_SLOTS:
             m_editor->find<QAbstractButton>("step.findMatches")->click();
             QString label = m_editor->labels().front();
             WrittenCondition meant = splitSearch(label).at(0).condition;
-            if (!meant.comparison.quantifier
+            if (!meant.comparison.quantifier && meant.comparison.letterCase == LetterCase::Respected
                 && label.contains(QRegularExpression(u"^(ISA|[/$])"_s))) {
                 meant.comparison.quantifier = meant.comparison.usualQuantifier();
                 label = conditionLabel(meant);
@@ -395,25 +437,74 @@ private Q_SLOTS:
                 outcomes << isAccepted(source);
         }
 
-        runOnEachDatabase(searches);
-        int wrong = 0;
-        for (size_t at = 0; at < searches.size(); ++at) {
-            for (const auto &[way, outcomes] : searches[at].outcomes.asKeyValueRange()) {
-                if (outcomes == accepted[at])
-                    continue;
-                qInfo() << searches[at].label << way << outcomes << "rule:" << accepted[at];
-                ++wrong;
-                break;
+        compareWithSearches(searches, accepted);
+    }
+
+    // One script runs the code of all rules, which is much faster than typing each.
+    void eachOperatorAcceptsWhatItsLabelFinds()
+    {
+        using enum ConditionTest;
+        const auto words = [](const char *text) { return QString::fromUtf8(text).split(u'|'); };
+        const QStringList texts = words("ab|A^B|müller|STRASSE|straße|σασ|i|ı|.");
+        const QStringList patterns = words(
+            R"(^a|b$|^a\^b$|^\d{2,3}$|a\sb|a[\s,]b|^\S+$|a.b|mü|^[^\S]|(?:a)(?!b)|\bB\b|\x41)");
+        const QStringList bounds = words("6.5|-0|-1.25|10|9007199254740992|1970|202603|2026-03|"
+                                         "20260302|2026-03-02|202603020930|12345678");
+        QByteArrayList inputs;
+        for (const QString &value :
+             words("|ab|AB|xab|abx|a^b|A^B^c|a\\S\\b|ab&x^y|a b|a\u00a0b|a\\.br\\b|MÜLLER|Straße|"
+                   "STRAẞE|ΣΑΣ|σας|I|İ|ı|6.5|06.50|6.51|-0.0|-1.3|+7| 7 |.5|>6.5|>=6.5|<6.5|>^10|"
+                   "1e3|7^mg|9007199254740993|1969|19700101|19440211|20260302|202603020929|"
+                   "20260302093000+0100|2026-03-02T09:31|2026-02|2026030|12345679"))
+            inputs << "MSH|^~\\&|A\rOBX|||||" + value.toUtf8() + "|x\r";
+
+        std::vector<mapping::FieldRule> rules;
+        for (int number = 0; number <= int(NotAtLeast); ++number) {
+            const auto test = ConditionTest(number);
+            const QStringList values = isOrdering(test) ? bounds
+                : positiveOf(test) == Matches           ? patterns
+                                                        : texts;
+            for (const QString &value : values.first(isNegative(test) ? 1 : values.size())) {
+                const mapping::FieldTest compared{
+                    {{u"OBX"_s}, {u"OBX.5"_s}},
+                    test,
+                    {mapping::literal(value)},
+                    isNegative(test) ? Quantifier::Every : Quantifier::Any,
+                    dependsOnLetterCase(test) ? LetterCase::Ignored : LetterCase::Respected};
+                QVERIFY_OK(compared.check());
+                rules.push_back(
+                    {{mapping::Format::Kind::Hl7}, compared, {}, rules.size() % 2 == 0});
             }
         }
-        qInfo("%d of %zu labels find other messages", wrong, searches.size());
-        QCOMPARE(wrong, 0);
+
+        QStringList codes;
+        for (const mapping::FieldRule &rule : rules)
+            codes << fieldRuleCode(rule);
+        m_inputs = inputs;
+        start(transformer);
+        m_editor->add(StepKind::JavaScript);
+        m_editor->setScript(u"msg['MSH']['MSH.3']['MSH.3.1'] = [%1].map(Number).join('');"_s.arg(
+            codes.join(u",\n"_s)));
+        std::vector<QJsonArray> accepted(rules.size());
+        for (const ConnectorMessage &source : m_editor->run(inputs)) {
+            QVERIFY2(source.encoded, qPrintable(source.processingError));
+            const QByteArray verdicts = source.encoded->data.split('|').at(2);
+            for (size_t at = 0; at < rules.size(); ++at)
+                accepted[at] << (verdicts.at(qsizetype(at)) == '1');
+        }
+
+        std::vector<Search> searches;
+        for (const mapping::FieldRule &rule : rules)
+            searches.push_back({rule.label(), m_editor->document().channel(), inputs});
+        compareWithSearches(searches, accepted);
     }
 
     void aRuleOffersNoSearchUnlessItComparesRawWithConstants()
     {
         m_inputs = {"MSH|^~\\&|A\rPID|1"};
         typeRule(u"PID-8 is ${sex}"_s);
+        QVERIFY(!m_editor->shows("step.findMatches"));
+        typeRule(u"PID-8 matches =sex"_s);
         QVERIFY(!m_editor->shows("step.findMatches"));
         typeRule(u"PID-8 is F"_s);
         QVERIFY(m_editor->shows("step.findMatches"));

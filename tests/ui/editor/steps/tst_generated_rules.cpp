@@ -10,6 +10,7 @@
 #include "tests/support/test_main.h"
 #include "tests/ui/editor/steps/steps_fixture.h"
 
+#include <QAbstractButton>
 #include <QDir>
 #include <QRandomGenerator>
 #include <QRegularExpression>
@@ -86,8 +87,10 @@ public:
     explicit Label(const QString &text)
     {
         const QRegularExpression form(
-            uR"(^(any |every |no )?(\S+) (is empty|is not empty|is not|is|contains|does not contain) ?(.*)$)"_s);
+            uR"(^(any |every |no )?(\S+) (is (?:not )?empty|is not|is|(?:does not )?)"
+            R"((?:contains?|starts? with|ends? with)) ?(.*?)( in any case)?$)"_s);
         const auto match = form.match(text.section(u" where "_s, 0, 0));
+        m_case = match.hasCaptured(5) ? Qt::CaseInsensitive : Qt::CaseSensitive;
         m_quantifier = match.captured(1).trimmed();
         m_name = Name(match.captured(2));
         m_verb = match.captured(3);
@@ -137,16 +140,20 @@ public:
 private:
     bool passes(const QString &value) const
     {
-        bool holds = std::ranges::any_of(m_values, [&](const QString &start) {
-            return value == start || value.startsWith(start + u'&')
-                || value.startsWith(start + u'^');
-        });
-        if (m_verb.contains(u"empty")) {
-            holds = value.isEmpty();
-        } else if (m_verb.contains(u"contain")) {
-            holds = std::ranges::any_of(m_values,
-                                        [&](const QString &part) { return value.contains(part); });
-        }
+        const auto meets = [&](const QString &wanted) {
+            if (m_verb.contains(u"contain"))
+                return value.contains(wanted, m_case);
+            if (m_verb.contains(u"start"))
+                return value.startsWith(wanted, m_case);
+            // The first subcomponent counts too.
+            const auto isMetBy = [&](const QString &part) {
+                return m_verb.contains(u"end") ? part.endsWith(wanted, m_case)
+                                               : part.compare(wanted, m_case) == 0;
+            };
+            return isMetBy(value) || isMetBy(value.section(u'&', 0, 0));
+        };
+        const bool holds = m_verb.contains(u"empty") ? value.isEmpty()
+                                                     : std::ranges::any_of(m_values, meets);
         return holds != m_verb.contains(u"not");
     }
 
@@ -154,6 +161,7 @@ private:
     Name m_name{{}};
     QString m_verb;
     QStringList m_values;
+    Qt::CaseSensitivity m_case;
     std::vector<Label> m_where;
 };
 
@@ -268,12 +276,19 @@ class TestGeneratedRules : public QObject
             m_editor->typeField(typed);
         }
 
-        const int condition = below(6);
-        m_editor->choose("step.condition", condition);
-        if (condition >= 2)
-            m_editor->typeValues(below(3) == 0 ? place.value + u", other"_s : place.value);
-        if (const int items = below(6); items < 3 && m_editor->shows("step.items"))
-            m_editor->choose("step.items", items);
+        const QStringList tests =
+            u"is empty|is not empty|is|is not|contains|does not contain|"
+            "starts with|does not start with|ends with|does not end with"_s.split(u'|');
+        const QString test = tests.at(below(tests.size()));
+        m_editor->pick(test);
+        if (!test.endsWith(u"empty")) {
+            const QString value = below(3) == 0 ? place.value.toLower() : place.value;
+            m_editor->typeValues(below(3) == 0 ? value + u", other"_s : value);
+            if (below(2) == 0)
+                m_editor->picker<QAbstractButton>("conditionAnyCase")->click();
+        }
+        if (below(2) == 0 && m_editor->picker<QWidget>("conditionQuantifier")->isVisible())
+            m_editor->pick(below(2) == 0 ? u"any"_s : u"every"_s, "conditionQuantifier");
     }
 
     QString problemOfFilter(int seed)
