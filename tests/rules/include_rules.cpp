@@ -159,7 +159,7 @@ const std::vector<Module> modules = {
     uiModule("editor/shared_code", "theme widgets core diff document code_editor forms preview"),
     uiModule("editor/steps",
              "theme widgets hl7 core document channel_commands code_editor forms problems "
-             "viewer preview"),
+             "message_filter viewer effects preview"),
     uiModule("workspace/lookup", "theme widgets core"),
     uiModule("editor/channel",
              "theme widgets core diff document channel_commands code_editor forms problems "

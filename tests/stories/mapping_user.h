@@ -3,6 +3,7 @@
 
 #include "tests/stories/preview_user.h"
 #include "tests/ui/drop.h"
+#include "ui/common/widgets/message_bar.h"
 #include "ui/editor/steps/sample_tree.h"
 #include "ui/editor/steps/step_list_model.h"
 
@@ -68,6 +69,24 @@ public:
     {
         return outbound() && counted(1, clickItem(outbound(), field(outbound(), target)))
             && enter(text + u'\n');
+    }
+
+    /// Returns what the bar below the table says about the last edit.
+    QString answerToEdit() const
+    {
+        const auto *bar = find<MessageBar>("stepsAnswer");
+        return bar ? bar->text().trimmed() : QString();
+    }
+    /// Adds a conversion to a row that has none.
+    bool convert(const QString &target, const QString &name)
+    {
+        return counted(1, clickItem(table(), cellOf(target, ConversionColumn))) && answer(name);
+    }
+    /// Gives the source of the current row a `where`.
+    bool takeWhere(const QString &field, const QString &values)
+    {
+        return counted(1, click("rowAddWhere")) && counted(2, write("conditionSubject", field))
+            && counted(2, write("conditionValues", values + u'\n'));
     }
 
     /// Returns the entries of the menu that is open.

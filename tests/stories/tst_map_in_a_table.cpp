@@ -15,11 +15,9 @@
 #include "ui/editor/replace/searched_fields.h"
 #include "ui/editor/steps/step_delegate.h"
 #include "ui/editor/steps/step_list_pane.h"
-#include "ui/shell/dialogs/remedy_dialogs.h"
 
 #include <QClipboard>
 #include <QComboBox>
-#include <QCompleter>
 #include <QLineEdit>
 #include <QTableWidget>
 
@@ -175,15 +173,13 @@ private Q_SLOTS:
         QVERIFY(user->confirm("hl7TypeDialog")); // ORU^R01 2.5.1
         QVERIFY(user->map(u"mrn"_s, u"PID.3"_s) && user->map(u"last"_s, u"PID.5"_s));
         QVERIFY(user->map(u"dob"_s, u"PID.7"_s) && user->map(u"sex"_s, u"PID.8"_s));
-        QVERIFY(user->open(u"PID-8"_s, ConversionColumn) && user->answer(u"Table of codes…"_s));
+        QVERIFY(user->convert(u"PID-8"_s, u"Table of codes"_s));
         QApplication::clipboard()->setText(u"female\tF\nmale\tM\n"_s);
         QVERIFY(press(Qt::Key_V, Qt::ControlModifier));
         user->keepScreen("table-1-codes");
-        QVERIFY(user->counted(1, user->click("conversionOk")) && user->activate());
         QVERIFY(user->map(u"test"_s, u"OBX.3"_s));
         user->keepScreen("table-2-question");
-        QCOMPARE(user->question().value(0), u"One OBX for each row"_s);
-        QVERIFY(user->answer(u"One OBX for each row"_s));
+        QCOMPARE(user->answerToEdit(), u"One OBX for each row"_s);
         QVERIFY(user->map(u"value"_s, u"OBX.5"_s) && user->map(u"units"_s, u"OBX.6"_s));
         QVERIFY(user->set(u"OBX.2"_s, u"NM"_s) && user->set(u"OBX.11"_s, u"F"_s));
         qInfo("%d actions", user->actions());
@@ -208,8 +204,8 @@ private Q_SLOTS:
                  u"OBX.3.1"_s);
         user->keepScreen("table-3-csv");
         QCOMPARE(problems(), QStringList());
-        QCOMPARE(output("units,value,test,sex,dob,last,mrn\n10^9/L,5|4,K,other,2001-12-31,O&B,7\n"),
-                 "PID|||7||O\\T\\B||20011231|other\rOBR|\rOBX|1|NM|K||5\\F\\4|10\\S\\9/L|||||F\r");
+        QCOMPARE(output("units,value,test,sex,dob,last,mrn\n10^9/L,5|4,K,male,2001-12-31,O&B,7\n"),
+                 "PID|||7||O\\T\\B||20011231|M\rOBR|\rOBX|1|NM|K||5\\F\\4|10\\S\\9/L|||||F\r");
         QCOMPARE(output(labs.left(labs.indexOf('\n') + 1)), "OBR|\r");
 
         // It opens as it was left, and the table of codes keeps its rows.
@@ -217,12 +213,11 @@ private Q_SLOTS:
         openWindow();
         user = m_user.get();
         QCOMPARE(user->tableRows().mid(1), rows);
-        QVERIFY(user->open(u"PID-8"_s, ConversionColumn) && user->answer(u"Table of codes…"_s));
+        QVERIFY(select(u"PID-8"_s));
         QCOMPARE(user->see<QTableWidget>("codeTable")->item(1, 1)->text(), u"M"_s);
-        QVERIFY(user->click("conversionOk") && user->activate() && !document()->isModified());
-        QVERIFY(user->open(u"PID-8"_s, ConversionColumn) && user->answer(u"Table of codes…"_s));
-        QVERIFY(user->write("codesOther", u"U\n"_s) && user->activate());
-        // A click would open the dialog, whereas typing edits the cell.
+        QVERIFY(user->choose("rowUnconverted", u"Use this value"_s) && !document()->isModified());
+        QVERIFY(user->enter(u"U\n"_s));
+        // A click would lead to the form, whereas typing edits the cell.
         user->table()->setFocus();
         user->table()->setCurrentIndex(user->cellOf(u"One OBX"_s, ConversionColumn));
         QVERIFY(user->enter(u"test != NA, K\n"_s));
@@ -333,8 +328,7 @@ private Q_SLOTS:
         start(u"HL7V2"_s, input);
         MappingUser *user = m_user.get();
         QVERIFY(typeTarget(u"PID-3.1"_s) && user->enter(u"\"0\" + PID-3.1\n"_s));
-        QVERIFY(user->open(u"PID-3.1"_s, ConversionColumn) && user->answer(u"Take the one where…"_s)
-                && user->confirm("qualifierDialog", u"MR"_s));
+        QVERIFY(user->takeWhere(u"PID-3.5"_s, u"MR"_s));
         QCOMPARE(user->tableRows().value(0),
                  u"PID-3.1|\"0\" + PID-3.1 where PID-3.5 is \"MR\"||01"_s);
         QVERIFY(typeTarget(u"PID-3.1"_s)
@@ -347,18 +341,6 @@ private Q_SLOTS:
         QVERIFY(user->open(u"OBX-6"_s, TargetColumn) && user->enter(u"OBX[1]-6\n"_s));
         QVERIFY(output(input).endsWith("OBX|||A||a|b\rOBX|||B||b\r"));
         QVERIFY(mapping::checkTables(document()->tree()).empty());
-
-        // Version 1.3 wrote the same step without its last line.
-        QVERIFY(document()->edit({}, [](PropertyTree &tree) {
-            PropertyTree &step = tree.find("sourceConnector/transformer/elements")->children.back();
-            step.set("script", step.string("script").section(u'\n', 0, -2).toUtf8());
-        }));
-        user->window()->findChild<RemedyDialogs *>()->applyRemedy(
-            m_channel, mapping::checkTables(document()->tree()).at(0));
-        QVERIFY(waitForIdle());
-        user->keepScreen("table-11-item");
-        QVERIFY(user->clickLink(u"Each matching item"_s) && waitForIdle());
-        QCOMPARE(output(input), matching);
     }
 
     void editsTheMatchingJsonItemInPlace()
@@ -373,8 +355,8 @@ private Q_SLOTS:
 
         QVERIFY(user->open(u"$.id[0].v"_s, SourceColumn)
                 && user->enter(u"id.v where id.k is B\n"_s));
-        QCOMPARE(user->question().value(0), u"$.id.v ← $.id.v where $.id.k is \"B\""_s);
-        QVERIFY(user->answer(u"$.id[0].v ← $.id.v where $.id.k is \"B\""_s));
+        QCOMPARE(user->answerToEdit(), u"$.id.v ← $.id.v where $.id.k is \"B\""_s);
+        QVERIFY(user->clickLink(u"Instead: $.id[0].v ← $.id.v where $.id.k is \"B\""_s));
         QCOMPARE(output(input), "{'id':[{'k':'A','v':'2'},{'k':'B','v':'2'}]}");
     }
 
@@ -385,23 +367,20 @@ private Q_SLOTS:
         MappingUser *user = m_user.get();
         const auto row = [user] { return user->tableRows().value(0); };
         QVERIFY(user->map(u"PID.3.1"_s, u"PID.19"_s) && user->question().isEmpty());
-        QCOMPARE(row(),
-                 u"PID-19|PID-3.1||999  ! PID-3.1 has 2 values; the first was taken. "
-                 "The identifiers differ."_s);
+        VERIFY_CONTAINS(QString::fromUtf8(output(admission)), u"PID-3.1 has 2"_s);
         QCOMPARE(user->cellOf(u"PID-19"_s, TargetColumn).data(NumberRole).toString(), u"1"_s);
-        QVERIFY(user->open(u"PID-19"_s, ConversionColumn));
         user->keepScreen("table-8-several");
-        QVERIFY(user->answer(u"Take the one where…"_s));
+        QVERIFY(user->takeWhere(u"PID-3.5"_s, u"MR"_s));
         user->keepScreen("table-9-where");
-        QVERIFY(user->confirm("qualifierDialog", u"MR"_s));
         QCOMPARE(row(), u"PID-19|PID-3.1 where PID-3.5 is \"MR\"||1001"_s);
 
         QVERIFY(user->open(u"PID-19"_s, SourceColumn)
                 && user->enter(u"\"P/\" + PID-3.1 where PID-3.5 is MR, if any\n"_s));
-        QVERIFY(user->open(u"PID-19"_s, ConversionColumn) && user->answer(u"Expression…"_s));
+        QVERIFY(user->convert(u"PID-19"_s, u"JavaScript…"_s));
+        QApplication::clipboard()->setText(u".slice(1)"_s);
+        QVERIFY(press(Qt::Key_V, Qt::ControlModifier));
         user->keepScreen("table-10-expression");
-        QVERIFY(user->write("conversionExpression", u"value.slice(1)\n"_s) && user->activate()
-                && waitForIdle());
+        QVERIFY(select(u"PID-19"_s) && waitForIdle());
         QCOMPARE(row(),
                  u"PID-19|\"P/\" + PID-3.1 where PID-3.5 is \"MR\", if any|value.slice(1)|/1001"_s);
 
@@ -416,7 +395,8 @@ private Q_SLOTS:
                 == MessageStatus::Transformed;
         };
         for (const QString &field : {u"PID"_s, u"PID-3.1"_s}) {
-            QVERIFY(waitForIdle() && user->write("step.field", field) && waitForIdle());
+            QVERIFY(waitForIdle() && user->write("conditionSubject", field + u" exists"_s)
+                    && waitForIdle());
             QVERIFY(accepts(admission) && !accepts(admitHeader));
         }
         user->keepScreen("table-11-rule");
@@ -424,7 +404,7 @@ private Q_SLOTS:
         // So do search and replace, which do not see the generated code.
         std::vector<FieldEdit> edits;
         for (const authoring::DocumentField &field : searchedFields(document()->tree())) {
-            QVERIFY(!field.text.contains(u"Mapping."));
+            QVERIFY(!field.text.contains(u"MappingTable."));
             if (field.text.contains(u"PID-3"))
                 edits.push_back({field, QString(field.text).replace(u"PID-3"_s, u"PID-4"_s)});
         }
@@ -437,7 +417,7 @@ private Q_SLOTS:
         QVERIFY(document()->edit({}, [](PropertyTree &tree) {
             PropertyTree &rule = *stepElement(tree, {0, StepPart::Filter}, {0});
             mapping::FieldRule compared = mapping::fieldRuleOf(rule).value();
-            compared.test.condition = "EQUALS";
+            compared.test.test = ConditionTest::OneOf;
             compared.test.values = {u"'7^^^H'"_s};
             setFieldRule(rule, compared);
         }));
@@ -460,13 +440,10 @@ private Q_SLOTS:
         QVERIFY(user->confirm("fhirResourceDialog", u"Bundle"_s));
         QVERIFY(user->confirm("fhirResourceDialog", u"Observation"_s));
         const QString observation = u"['entry'][0]['resource']"_s;
-        QVERIFY(user->map(u"OBX.3.2"_s, observation + u"['code']['text']"_s)
-                && user->acceptDefault());
+        QVERIFY(user->map(u"OBX.3.2"_s, observation + u"['code']['text']"_s));
         QVERIFY(user->map(u"OBX.11"_s, observation + u"['status']"_s));
         QVERIFY(user->map(u"OBX.5"_s, observation + u"['valueString']"_s));
         QVERIFY(user->map(u"NTE.3"_s, observation + u"['note'][0]['text']"_s));
-        QCOMPARE(user->question().size(), 4); // With a separator and Cancel.
-        QVERIFY(user->acceptDefault());
         qInfo("%d actions", user->actions());
         user->keepScreen("table-7-text");
         QCOMPARE(cutTexts(), QStringList());
@@ -505,7 +482,7 @@ private Q_SLOTS:
         start(u"HL7V2"_s, twoOrders);
         QVERIFY(typeTarget(u"PID-8"_s) && m_user->enter(u"U\n"_s));
         const NavigationTarget place = m_user->page()->location();
-        QVERIFY(typeTarget(u"OBX-11"_s) && m_user->enter(u"X"_s));
+        QVERIFY(typeTarget(u"OBX[1]-6"_s) && m_user->enter(u"10^9"_s));
         for (const bool cancels : {true, false}) {
             if (keys.isEmpty())
                 m_user->window()->navigateTo(
@@ -519,9 +496,8 @@ private Q_SLOTS:
                 QVERIFY(m_user->activate() && waitForIdle());
             }
         }
-        QVERIFY(
-            m_user->answer(m_user->question().filter(u"every"_s, Qt::CaseInsensitive).value(0)));
-        QCOMPARE(output(twoOrders).count("|X\r"), 3);
+        QVERIFY(m_user->answer(u"It is part of the text"_s));
+        QCOMPARE(output(twoOrders).count("|10\\S\\9|"), 1);
     }
 
     void questionsRespectWhatIsTyped()
@@ -530,7 +506,7 @@ private Q_SLOTS:
         QVERIFY(typeTarget(u"PID-9[1].1"_s) && m_user->enter(u"X\n"_s));
         QCOMPARE(m_user->question(), QStringList());
 
-        QVERIFY(m_user->enter(u"OBX-11\nX\n"_s) && !m_user->question().isEmpty());
+        QVERIFY(m_user->enter(u"OBX[1]-6\n10^9\n"_s) && !m_user->question().isEmpty());
         QTest::keyClicks(QApplication::activePopupWidget(), u"PID-8\tU\r"_s);
         QVERIFY(m_user->answer(m_user->question().value(0)));
         QVERIFY(output(twoOrders).contains("|U|X"));
@@ -540,11 +516,8 @@ private Q_SLOTS:
     {
         start(u"HL7V2"_s, admitHeader + "PID|1\rOBR|1|a\rOBX|1\rNTE|1||x\r");
         QVERIFY(typeTarget(u"NTE-3"_s) && m_user->enter(u"\"-\"\n"_s));
-        QCOMPARE(m_user->question().mid(0, 2),
-                 (QStringList{u"Every NTE-3 ← \"-\""_s, u"NTE[1]-3 ← \"-\""_s}));
-        QVERIFY(m_user->answer(m_user->question().value(0)));
+        QCOMPARE(m_user->answerToEdit(), u"Every NTE-3 ← \"-\""_s);
         QVERIFY(typeTarget(u"MRG-1.1"_s) && m_user->enter(u"\"GH\" + MRG-1.1\n"_s));
-        QVERIFY(m_user->answer(m_user->question().value(0)));
         QVERIFY(typeTarget(u"every OBX-2"_s) && m_user->enter(u"OBR-2.1 only if OBX-1 = 1\n"_s));
         QVERIFY(typeTarget(u"every NTE-1"_s) && m_user->enter(u"#\n"_s));
         m_user->keepScreen("table-every-segment");
@@ -583,8 +556,8 @@ private Q_SLOTS:
             setMessageTemplate(tree, {}, TemplateSide::Outbound,
                                "<a><claim><id/><name/></claim></a>");
         }));
-        QVERIFY(m_user->map(u"['CLP.01.1']"_s, u"id"_s)
-                && m_user->answer(u"One /*/claim for each CLP"_s));
+        QVERIFY(m_user->map(u"['CLP.01.1']"_s, u"id"_s));
+        QCOMPARE(m_user->answerToEdit(), u"One /*/claim for each CLP"_s);
         QVERIFY(typeTarget(u"/*/claim[1]/name"_s) && m_user->enter(u"NM1-3 where NM1-1 is QC\n"_s));
         QCOMPARE(m_user->question(), QStringList());
         VERIFY_CONTAINS(m_user->tableRows().value(2), u"|Doe · Roe"_s);
@@ -609,7 +582,8 @@ private Q_SLOTS:
                 && m_user->write("step.mapping", u"PID-3.1"_s));
         QVERIFY(m_user->write("step.defaultValue", u"no value"_s)
                 && m_user->click("step.variable"));
-        QVERIFY(m_user->click("step.defaultValue") && m_user->click("step.defaultValue.quotes"));
+        QVERIFY(m_user->see("step.defaultValue.problem"));
+        QVERIFY(m_user->write("step.defaultValue", u"'no value'"_s));
 
         const PropertyTree &step = *stepElement(document()->tree(), {}, {0});
         VERIFY_CONTAINS(step.string("mapping"), u"['PID.3.1']"_s);
@@ -620,7 +594,7 @@ private Q_SLOTS:
     {
         start(u"HL7V2"_s, admitHeader + "PID|11.02.1944\r");
         QVERIFY(typeTarget(u"PID-8"_s) && m_user->enter(u"PID-1\n"_s));
-        QVERIFY(m_user->open(u"PID-8"_s, ConversionColumn) && m_user->answer(u"Date…"_s));
+        QVERIFY(m_user->convert(u"PID-8"_s, u"Date"_s));
         QCOMPARE(m_user->see<QComboBox>("dateFrom")->currentText(), u"d.M.yyyy"_s);
     }
 
@@ -632,7 +606,7 @@ private Q_SLOTS:
         QVERIFY(typeTarget(u"PID-2"_s) && m_user->enter(u"PID5.1"_s));
         QVERIFY(press(Qt::Key_P, Qt::ControlModifier | Qt::AltModifier) && waitForIdle()
                 && document()->isModified());
-        VERIFY_CONTAINS(m_user->see<MessageBar>("stepsNotice")->text(), u"not an inbound field"_s);
+        VERIFY_CONTAINS(m_user->answerToEdit(), u"not an inbound field"_s);
         QVERIFY(press(Qt::Key_Escape) && select(u"PID-8"_s) && m_user->enter(u"F"_s));
         m_user->window()->navigateTo(targetAt(u"steps"_s, m_channel, {u"1"_s, u"transformer"_s}));
         QVERIFY(waitForIdle());
@@ -645,7 +619,7 @@ private Q_SLOTS:
         MappingUser *user = m_user.get();
         QVERIFY(typeTarget(u"PID-7"_s) && press(Qt::Key_Return) && press(Qt::Key_Escape));
         QVERIFY(typeTarget(u"PID-8"_s) && user->enter(u"PID5.1\n"_s));
-        VERIFY_CONTAINS(user->see<MessageBar>("stepsNotice")->text(), u"not an inbound field"_s);
+        VERIFY_CONTAINS(user->answerToEdit(), u"not an inbound field"_s);
         QVERIFY(press(Qt::Key_Escape) && !document()->isModified());
         QVERIFY(typeTarget(u"PID-4"_s) && user->enter(u"PID-5\n"_s));
         QVERIFY(user->enter(u"PID-8\nU\n"_s));
@@ -666,8 +640,7 @@ private Q_SLOTS:
         const QString observation = u"['entry'][0]['resource']"_s;
         QVERIFY(
             user->map(u"['OBX'][1]['OBX.3']['OBX.3.1']"_s, observation + u"['code']['text']"_s));
-        QCOMPARE(user->question().value(0), u"For each OBR, one $.entry for each OBX"_s);
-        QVERIFY(user->answer(user->question().value(0)));
+        QCOMPARE(user->answerToEdit(), u"For each OBR, one $.entry for each OBX"_s);
         QVERIFY(user->map(u"OBX.11"_s, observation + u"['status']"_s));
         QVERIFY(user->map(u"OBX.5"_s, observation + u"['valueQuantity']['value']"_s));
         QVERIFY(user->map(u"['OBR'][1]['OBR.3']['OBR.3.1']"_s,
@@ -694,20 +667,6 @@ private Q_SLOTS:
         QCOMPARE(output(twoOrders), bundle + ",'entry':[" + observations + "]}");
         QCOMPARE(output(resultHeader + "OBR|1||A1\r"), bundle + '}');
         QCOMPARE(problems(), QStringList());
-
-        // One click on OK is enough while the codes are suggested.
-        QVERIFY(user->open(u"status"_s, ConversionColumn) && user->answer(u"Table of codes…"_s));
-        auto *codes = user->see<QTableWidget>("codeTable");
-        codes->editItem(codes->item(0, 1));
-        codes->findChild<QLineEdit *>()->completer()->complete();
-        QWidget *list = codes->findChild<QLineEdit *>()->completer()->popup();
-        const QWidget *ok = user->see("conversionOk");
-        const QPoint onOk = ok->mapToGlobal(ok->rect().center());
-        list->move(onOk + QPoint(100, 100));
-        QMouseEvent click(QEvent::MouseButtonPress, list->mapFromGlobal(onOk), onOk, Qt::LeftButton,
-                          Qt::LeftButton, {});
-        QApplication::sendEvent(list, &click);
-        QVERIFY(waitForIdle() && !user->find("conversionOk") && user->activate());
 
         MetaDataId sender = 0;
         QVERIFY(document()->edit({}, [&sender](PropertyTree &tree) {
@@ -752,12 +711,6 @@ private Q_SLOTS:
         QCOMPARE(output(admitHeader + "PID|1\r"), "PID|1\r");
         QCOMPARE(problems(), QStringList());
 
-        // A conversion would drop the components of a whole field.
-        QVERIFY(user->open(user->tableRows().value(1).section(u'|', 0, 0), ConversionColumn));
-        QVERIFY(!QApplication::activePopupWidget()->actions().first()->isEnabled());
-        QTest::keyClick(QApplication::activePopupWidget(), Qt::Key_Escape);
-        QVERIFY(user->activate());
-
         // The target of an existing row leads to that row, and a drag onto it asks.
         QVERIFY(typeTarget(u"MSH-5.1"_s) && user->enter(u"PID-5.2 + \" \" + PID-5.1\n"_s));
         QCOMPARE(user->tableRows().value(0), u"MSH-5.1|PID-5.2 + \" \" + PID-5.1||Jane Doe"_s);
@@ -766,7 +719,7 @@ private Q_SLOTS:
         QVERIFY(user->answer(u"Cancel"_s));
         QCOMPARE(user->tableRows().size(), 3);
         QVERIFY(typeTarget(u"PID-x"_s));
-        VERIFY_CONTAINS(user->see<MessageBar>("stepsNotice")->text(), u"not a field"_s);
+        VERIFY_CONTAINS(user->answerToEdit(), u"not a field"_s);
         QVERIFY(select(u"PID-19"_s));
         for (int step = 0; step < 5; ++step)
             QVERIFY(undo());
@@ -798,7 +751,7 @@ private Q_SLOTS:
                  (QStringList{u"PID-3.1|PID-3.1||7"_s, u"PID-5.1|PID-5.1||Doe"_s}));
         QVERIFY(user->open(u"PID-5.1"_s, SourceColumn) && press(Qt::Key_Return));
         QVERIFY(user->see("step.mapping") && !document()->isModified());
-        QVERIFY(user->open(u"PID-5.1"_s, ConversionColumn) && user->answer(u"Upper case"_s));
+        QVERIFY(user->convert(u"PID-5.1"_s, u"Upper case"_s));
         QVERIFY(!user->find("step.mapping"));
         QVERIFY(typeTarget(u"AL1 for each AL1"_s) && user->map(u"AL1.3"_s, u"AL1.3"_s));
         QCOMPARE(output(admitHeader + "PID|||8||Roe\rAL1|||x^y\rAL1|||z\r"),
@@ -811,12 +764,12 @@ private Q_SLOTS:
         QCOMPARE(user->tableRows().value(3), u" AL1-3|AL1-3|Whole field|Copied"_s);
         QVERIFY(press(Qt::Key_C, Qt::ControlModifier) && select(u"PID-3.1"_s)
                 && press(Qt::Key_V, Qt::ControlModifier));
-        VERIFY_CONTAINS(user->see<MessageBar>("stepsNotice")->text(), u"item of a loop"_s);
+        VERIFY_CONTAINS(user->answerToEdit(), u"item of a loop"_s);
         QVERIFY(press(Qt::Key_Up, Qt::AltModifier));
         QCOMPARE(stepText(1), first);
         QVERIFY(select(u"One AL1"_s) && press(Qt::Key_C, Qt::ControlModifier) && select(u"AL1-3"_s)
                 && press(Qt::Key_V, Qt::ControlModifier));
-        VERIFY_CONTAINS(user->see<MessageBar>("stepsNotice")->text(), u"item of a loop"_s);
+        VERIFY_CONTAINS(user->answerToEdit(), u"item of a loop"_s);
 
         // Without the generated rows, nothing of them stays.
         for (const QString &target : {u"One AL1"_s, u"PID-5.1"_s})
@@ -870,7 +823,7 @@ private Q_SLOTS:
         QVERIFY(user->answer(u"Store the value as text, even if it is a number or an object"_s));
         QVERIFY(document()->isModified() && select(u"${v}"_s) && undo());
         QVERIFY(typeTarget(u"OBX for each OBR"_s));
-        VERIFY_CONTAINS(user->see<MessageBar>("stepsNotice")->text(), u"uses OBX[1] of tmp"_s);
+        VERIFY_CONTAINS(user->answerToEdit(), u"uses OBX[1] of tmp"_s);
         QVERIFY(!document()->isModified());
     }
 
@@ -909,8 +862,8 @@ private Q_SLOTS:
             setMessageTemplate(tree, {}, TemplateSide::Outbound,
                                "<a><id/><party><name/></party><end/></a>");
         }));
-        QVERIFY(m_user->map(u"['NM1.03.1']"_s, u"name"_s)
-                && m_user->answer(u"One /*/party for each NM1"_s));
+        QVERIFY(m_user->map(u"['NM1.03.1']"_s, u"name"_s));
+        QCOMPARE(m_user->answerToEdit(), u"One /*/party for each NM1"_s);
         QVERIFY(m_user->map(u"['ST.02.1']"_s, u"id"_s));
         QVERIFY(select(u"name"_s));
         QCOMPARE(markedOutput().size(), 2);

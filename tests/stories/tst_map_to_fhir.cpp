@@ -83,11 +83,11 @@ private Q_SLOTS:
         for (const char *text :
              {"MSH-5.1", "LAB", "MSH-6.1", "NORTH", "PID-5.1", "PID-5.1", "PID-8", "PID-8"})
             QVERIFY2(user->enter(QString::fromLatin1(text) + u'\n'), text);
-        QVERIFY(user->open(u"PID-5.1"_s, ConversionColumn) && user->answer(u"Upper case"_s));
-        QVERIFY(user->open(u"PID-8"_s, ConversionColumn) && user->answer(u"Table of codes…"_s));
+        QVERIFY(user->convert(u"PID-5.1"_s, u"Upper case"_s));
+        QVERIFY(user->convert(u"PID-8"_s, u"Table of codes"_s));
         QApplication::clipboard()->setText(u"F\t2\nM\t1\n"_s);
         user->press(Qt::Key_V, Qt::ControlModifier);
-        QVERIFY(counted(2, user->click("conversionOk")) && user->activate());
+        QVERIFY(counted(1, true));
         VERIFY_CONTAINS(user->content(), u"|LAB|NORTH|"_s);
         VERIFY_CONTAINS(user->content(), u"|SAMPLESON^Robin^M||19440211|1|"_s);
 
@@ -131,8 +131,7 @@ private Q_SLOTS:
         QVERIFY(open({u"Source"_s, u"Transformer"_s}) && write("sampleFilter", u"PID"_s));
         QVERIFY(dragToSteps(u"['PID.3.1']"_s));
         // Without a choice, a message with different identifiers would fail.
-        QVERIFY(m_user->open(u"${patientIdentifierListIdNumber}"_s, ConversionColumn)
-                && m_user->answer(u"Take the first"_s));
+        QVERIFY(counted(2, m_user->choose("rowPick", u"first"_s)));
 
         QVERIFY(open({u"Destinations"_s}));
         QVERIFY(counted(2, m_user->chooseFromMenu("addDestination", {u"HTTP Sender"_s})));
@@ -148,7 +147,7 @@ private Q_SLOTS:
         QVERIFY(m_user->confirm("fhirResourceDialog")); // Patient.
         m_user->keepScreen("fhir-2-resource");
         QVERIFY(m_user->map(u"['PID.3.1']"_s, u"['identifier'][0]['value']"_s));
-        QVERIFY(m_user->answer(u"One $.identifier for each PID-3"_s));
+        QCOMPARE(m_user->answerToEdit(), u"One $.identifier for each PID-3"_s);
         QVERIFY(m_user->map(u"['PID.7.1']"_s, u"['birthDate']"_s)
                 && m_user->map(u"['PID.8.1']"_s, u"['gender']"_s));
         m_user->keepScreen("fhir-3-mapped");

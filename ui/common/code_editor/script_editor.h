@@ -59,6 +59,8 @@ public:
     {
         m_completion.setPreviewed(std::move(variables));
     }
+    /// Offers the same completions as `other` does now.
+    void completeLike(const ScriptEditor &other) { m_completion = other.m_completion; }
     /// Tells Rename who else sees the script's variables. By default nobody does.
     void setNeighbors(std::function<authoring::ScriptNeighbors()> neighbors)
     {

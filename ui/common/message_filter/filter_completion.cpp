@@ -189,7 +189,8 @@ std::vector<FilterChoice> storedChoices(const CompletionPoint &point,
         const bool hasOtherTest = point.term
             && (point.term->isNegated
                 || point.term->condition.comparison.test != ConditionTest::OneOf);
-        if (hasOtherTest || (each.isPartial && each.messages == 0))
+        if (hasOtherTest || (each.isPartial && each.messages == 0)
+            || source.origin == CompletionSource::Origin::Sample)
             choice.messages.reset();
         if (each.kind == SearchCompletion::Kind::Field) {
             choice.kind = FilterChoice::Kind::Subject;
@@ -201,13 +202,16 @@ std::vector<FilterChoice> storedChoices(const CompletionPoint &point,
     return choices;
 }
 
-QString storedHeading(const std::vector<FilterChoice> &choices, const SearchCompletions &found)
+QString storedHeading(const std::vector<FilterChoice> &choices, const SearchCompletions &found,
+                      CompletionSource::Origin origin)
 {
     const auto fields = std::ranges::count(choices, FilterChoice::Kind::Subject,
                                            &FilterChoice::kind);
     const QString kinds = fields == 0   ? FilterCompletionTr::tr("Values")
         : fields == std::ssize(choices) ? FilterCompletionTr::tr("Fields")
                                         : FilterCompletionTr::tr("Fields and values");
+    if (origin == CompletionSource::Origin::Sample)
+        return kinds;
     return (found.isPartial ? FilterCompletionTr::tr("%1; + counts only the newest messages")
                             : FilterCompletionTr::tr("%1, in the messages found"))
         .arg(kinds);
@@ -303,7 +307,8 @@ std::vector<FilterChoice> filterChoices(const CompletionPoint &point,
         return choices;
 
     if (const auto stored = storedChoices(point, source, found); !stored.empty()) {
-        choices.push_back({FilterChoice::Kind::Heading, storedHeading(stored, found)});
+        choices.push_back(
+            {FilterChoice::Kind::Heading, storedHeading(stored, found, source.origin)});
         choices.append_range(stored);
     }
     if (point.wanted == Values) {

@@ -35,6 +35,8 @@ struct CompletionSource
     /// Returns known values of a custom metadata column.
     std::function<QStringList(const QString &column)> columnValues = {};
     ValueMask mask = {}; ///< Without it, Mask hides every value.
+    /// What `complete` looks at. A sample has no counts.
+    enum class Origin { StoredMessages, Sample } origin = Origin::StoredMessages;
 
     /// Returns `mask`, or its substitute.
     ValueMask valueMask() const;

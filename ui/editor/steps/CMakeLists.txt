@@ -14,21 +14,34 @@ millrace_add_module(millrace_ui_steps AUTOMOC COLD
         millrace_ui_code_editor
         millrace_ui_forms
         millrace_ui_problems
+        millrace_ui_message_filter
         millrace_ui_viewer
+        millrace_ui_effects
         millrace_ui_preview
     SOURCES
+        add_list.cpp
+        condition_input.cpp
+        cases/case_rows.cpp
+        cases/case_set.cpp
+        cases/cases_pane.cpp
+        cases/step_with_cases.cpp
+        example_template.cpp
         fhir_tree.cpp
         field_drag.cpp
         format_tree.cpp
-        mapping_table/condition_dialog.cpp
         mapping_table/conversions.cpp
         mapping_table/drop_question.cpp
+        mapping_table/row_draft.cpp
+        mapping_table/row_editor.cpp
+        mapping_table/row_edits.cpp
+        mapping_table/row_form.cpp
+        mapping_table/row_lines.cpp
         mapping_table/row_results.cpp
         mapping_table/row_text.cpp
         mapping_table/table_editor.cpp
-        mapping_table/value_choices.cpp
         message_trees.cpp
         rule_fields.cpp
+        sample_completion.cpp
         sample_pane.cpp
         sample_tree.cpp
         side_tabs.cpp
@@ -40,9 +53,11 @@ millrace_add_module(millrace_ui_steps AUTOMOC COLD
         step_list_pane.cpp
         step_pane.cpp
         step_preview.cpp
+        step_recipes.cpp
         step_view.cpp
         steps_page.cpp
         template_choices.cpp
         template_commands.cpp
         typed_values.cpp
+        x12_names.cpp
 )

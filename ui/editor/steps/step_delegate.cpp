@@ -74,6 +74,8 @@ void paintCell(QPainter *painter, const QStyleOptionViewItem &option, const QMod
     Token ink = isEnabledRow(index) ? Token::Text : Token::Text2;
     if (index.column() == ResultColumn)
         std::tie(text, ink) = resultOf(index);
+    if (index.column() == ResultColumn && index.data(EmptyLoopRole).toBool())
+        std::tie(text, ink) = std::pair(StepDelegate::tr("+ Add a row"), Token::Accent);
     if (index.column() == ConversionColumn && text.isEmpty()
         && (isLoop || option.state & QStyle::State_Selected))
         std::tie(text, ink) = std::pair(index.data(ConvertibleRole).toBool()

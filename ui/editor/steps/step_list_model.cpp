@@ -268,9 +268,14 @@ QVariant StepListModel::data(const QModelIndex &index, int role) const
     case TargetLabelRole: return row.cells ? row.cells->label : QVariant();
     case CellTextRole: return cellText(row, index.column());
     case LoopRole: return row.cells && row.kind == StepKind::Iterator;
+    case EmptyLoopRole:
+        return row.isGenerated && row.kind == StepKind::Iterator
+            && std::ranges::all_of(row.children,
+                                   [this](int child) { return m_rows[size_t(child)].isHelper; });
     case ConvertibleRole: return row.cells && row.cells->takesConversions;
     case GeneratedRole: return row.isGenerated;
     case NumberRole: return row.path.size() == 1 ? row.number : QString();
+    case FullNumberRole: return row.number;
     case WarningRole: return warningsOf(row);
     case ScriptRole: return row.kind == StepKind::JavaScript && !row.isGenerated && !row.isHelper;
     case HelperRole: return row.isHelper;

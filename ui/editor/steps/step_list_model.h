@@ -28,10 +28,12 @@ enum StepRole {
     TargetLabelRole, ///< QString: the name of the step, or else that of its target.
     CellTextRole, ///< QString, only for a cell that can be typed in: what its editor starts with.
     LoopRole, ///< bool
+    EmptyLoopRole, ///< bool: it is a generated loop without rows.
     ConvertibleRole, ///< bool: the row takes conversions.
     GeneratedRole, ///< bool: the step is generated from its row, and so needs no form.
     HelperRole, ///< bool: the step only serves the generated ones.
     NumberRole, ///< QString: the number that errors give a step that is in no loop.
+    FullNumberRole, ///< QString: likewise for any step, such as "4.1".
 };
 
 /// The columns of a transformer. A filter has only the first.

@@ -2,10 +2,12 @@
 #include "ui/editor/steps/step_list_pane.h"
 
 #include "engine/authoring/channel_parts.h"
+#include "engine/authoring/connector_element.h"
 #include "engine/authoring/documents.h"
 #include "engine/authoring/export_file.h"
 #include "engine/authoring/mapping/edits.h"
 #include "engine/authoring/mapping/steps.h"
+#include "engine/authoring/mapping/table_problems.h"
 #include "engine/authoring/mapping/template_items.h"
 #include "engine/base/literals.h"
 #include "ui/common/core/message_text.h"
@@ -15,7 +17,6 @@
 #include "ui/common/theme/fonts.h"
 #include "ui/common/theme/icons.h"
 #include "ui/common/widgets/link_button.h"
-#include "ui/common/widgets/message_bar.h"
 #include "ui/common/widgets/pane_header.h"
 #include "ui/common/widgets/popups.h"
 #include "ui/common/widgets/row_menu.h"
@@ -141,19 +142,23 @@ StepListPane::StepListPane(ChannelDocument &document, QWidget *parent)
     : QWidget(parent), m_document(document), m_model(new StepListModel(this)),
       m_view(new StepView(this)), m_target(new QLineEdit(this)), m_targetSpace(new QWidget(this)),
       m_header(new PaneHeader(tr("Steps"), this)), m_emptyText(new QLabel(m_view->viewport())),
-      m_notice(new MessageBar(parent ? parent : this)), m_addMenu(new QMenu(this)),
-      m_oieMenu(new QMenu(tr("Other step types"), m_addMenu))
+      m_notice(new MessageBar(parent ? parent : this)), m_answer(new MessageBar(this)),
+      m_outdated(new MessageBar(this)), m_offers(new MessageBar(this)), m_addMenu(new AddList(this))
 {
     makeView();
     makeTargetEdit();
     makeCommands();
     makeHeader();
+    makeBars();
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     layout->addWidget(m_header);
+    layout->addWidget(m_outdated);
     layout->addWidget(m_view, 1);
     layout->addWidget(m_targetSpace);
+    layout->addWidget(m_answer);
+    layout->addWidget(m_offers);
     m_notice->setObjectName(u"stepsNotice"_s);
     connect(&m_document, &ChannelDocument::changed, this, &StepListPane::refresh);
     setList(m_list);
@@ -175,6 +180,8 @@ void StepListPane::makeView()
     connect(m_view->selectionModel(), &QItemSelectionModel::selectionChanged, this,
             &StepListPane::updateCommands);
     const auto followCurrent = [this] {
+        if (m_view->currentIndex().isValid())
+            m_beforeAdding.reset();
         // The list has another height beside a script.
         if (m_view->isHandlingPress() && !m_isRefreshing) {
             m_awaitsEndOfPress = true;
@@ -197,9 +204,12 @@ void StepListPane::makeView()
     connect(m_view, &QTreeView::activated, this, &StepListPane::activate);
     // An empty cell of this column reads like a button.
     connect(m_view, &QTreeView::clicked, this, [this](const QModelIndex &index) {
-        if (index.column() == ConversionColumn && index.data().toString().isEmpty()
-            && QApplication::keyboardModifiers() == Qt::NoModifier)
+        if (QApplication::keyboardModifiers() != Qt::NoModifier)
+            return;
+        if (index.column() == ConversionColumn && index.data().toString().isEmpty())
             editCell(ConversionColumn);
+        else if (index.column() == ResultColumn && index.data(EmptyLoopRole).toBool())
+            Q_EMIT rowRequested(NewRow::Set, {}, currentRow());
     });
     // Queued, because the edit may rebuild the rows that are still handling the event.
     connect(m_model, &StepListModel::cellEdited, this, &StepListPane::cellEdited,
@@ -254,6 +264,88 @@ void StepListPane::makeTargetEdit()
     m_typedTarget = new QLabel(m_target);
     m_typedTarget->setTextFormat(Qt::PlainText);
     m_typedTarget->hide();
+}
+
+void StepListPane::makeBars()
+{
+    m_answer->setObjectName(u"stepsAnswer"_s);
+    m_outdated->setObjectName(u"stepsOutdated"_s);
+    m_outdated->setDismissable(false);
+    m_offers->setObjectName(u"stepsOffers"_s);
+    for (MessageBar *bar : {m_answer, m_outdated, m_offers}) {
+        bar->setRole(MessageBar::Role::Content);
+        connect(bar, &MessageBar::dismissed, this, &StepListPane::contentHeightChanged);
+    }
+}
+
+void StepListPane::offerVariables(const std::vector<ChannelProblem> &problems)
+{
+    constexpr qsizetype maxOffers = 4;
+    QStringList names;
+    for (const ChannelProblem &problem : problems) {
+        const MetaDataId user = problem.location.connector.value_or(sourceMetaDataId);
+        const bool runsLater = user != sourceMetaDataId
+            && (m_list.connector == sourceMetaDataId || m_list.connector == user);
+        // Only the problems of settings have a cause.
+        if (m_list.part == StepPart::Transformer && runsLater && !problem.cause.isEmpty()
+            && problem.is("undefined-map-variable/any-map"_code))
+            names << u"${%1}"_s.arg(problem.diagnostic.arguments.value(0));
+    }
+    names.removeDuplicates();
+    if (std::exchange(m_offeredVariables, names) == names)
+        return;
+
+    std::vector<MessageBar::Link> links;
+    for (const QString &name : names.mid(0, maxOffers))
+        links.push_back(
+            {u"+ "_s + name, [this, name] { Q_EMIT rowRequested(NewRow::Set, name, {}); }});
+    if (links.empty())
+        m_offers->dismiss();
+    else
+        m_offers->show(MessageBar::Kind::Info, tr("Used by a destination, but not set:"), {},
+                       links);
+    Q_EMIT contentHeightChanged();
+}
+
+void StepListPane::dismissNotices()
+{
+    m_notice->dismiss();
+    if (m_answer->hasMessage()) {
+        m_answer->dismiss();
+        Q_EMIT contentHeightChanged();
+    }
+}
+
+void StepListPane::showTableState()
+{
+    const bool isOutdated = mapping::hasOutdatedRows(table().rows);
+    if (isOutdated == m_outdated->hasMessage())
+        return;
+    if (isOutdated) {
+        m_outdated->show(MessageBar::Kind::Info,
+                         tr("This table was written by an earlier version."),
+                         tr("It runs as it was saved. Update it to edit its rows."),
+                         {{tr("Update"), [this] { updateOutdatedRows(); }}});
+    } else {
+        m_outdated->dismiss();
+    }
+    Q_EMIT contentHeightChanged();
+}
+
+void StepListPane::updateOutdatedRows()
+{
+    m_document.flush();
+    m_document.endMerging();
+    Result<void> updated;
+    const Result<void> done = m_document.edit(tr("Update the table"), [&](PropertyTree &tree) {
+        PropertyTree *connector = connectorElement(tree, m_list.connector);
+        const char *name = m_list.part == StepPart::Transformer ? "transformer"
+                                                                : "responseTransformer";
+        if (PropertyTree *transformer = connector ? connector->child(name) : nullptr)
+            updated = mapping::updateTable(*transformer, *connector);
+    });
+    if (!updated || !done)
+        showFailure(updated ? done.error() : updated.error());
 }
 
 // A list that has only steps with forms leaves the room of the titles and the new row to those.
@@ -356,7 +448,7 @@ void StepListPane::dropEvent(QDropEvent *event)
 
 void StepListPane::askForSource()
 {
-    m_notice->dismiss();
+    dismissNotices();
     m_typedTarget->setText(m_target->text().trimmed());
     m_typedTarget->show();
     m_target->clear();
@@ -389,19 +481,26 @@ void StepListPane::clearTarget()
     arrangeTable();
 }
 
-void StepListPane::startTarget(const QString &text)
+void StepListPane::beginAddingRow()
 {
-    m_typedTarget->hide();
-    m_target->show();
-    m_target->setText(text);
-    m_target->setFocus();
-    arrangeTable();
+    dismissNotices();
+    clearTarget();
+    m_beforeAdding = m_beforeAdding.value_or(current());
+    m_view->selectionModel()->clear();
+}
+
+void StepListPane::endAddingRow()
+{
+    setCurrent(std::exchange(m_beforeAdding, {}).value_or(StepPath()));
+    Q_EMIT currentChanged();
 }
 
 void StepListPane::activate(const QModelIndex &index)
 {
     if (!index.data(TargetRole).isValid() || (index.column() == TargetColumn && hasForm()))
         Q_EMIT editRequested();
+    else if (index.column() == ResultColumn && index.data(EmptyLoopRole).toBool())
+        Q_EMIT rowRequested(NewRow::Set, {}, currentRow());
     else
         editCell(index.column() == ResultColumn ? SourceColumn : StepColumn(index.column()));
 }
@@ -409,8 +508,8 @@ void StepListPane::activate(const QModelIndex &index)
 void StepListPane::editCell(StepColumn column)
 {
     const QModelIndex cell = m_view->currentIndex().siblingAtColumn(column);
-    // The first click of a double-click may have opened the menu or dialog already.
-    const bool isAsking = QApplication::activePopupWidget() || QApplication::activeModalWidget();
+    // The first click of a double-click may have opened the menu already.
+    const bool isAsking = QApplication::activePopupWidget();
     if (!cell.data(TargetRole).isValid() || (isAsking && column == ConversionColumn))
         return;
     m_view->setFocus();
@@ -418,8 +517,7 @@ void StepListPane::editCell(StepColumn column)
     if (column != ConversionColumn)
         m_view->editRole(cell, CellTextRole);
     else
-        Q_EMIT conversionRequested(
-            m_view->viewport()->mapToGlobal(m_view->visualRect(cell).bottomLeft()));
+        Q_EMIT conversionRequested();
 }
 
 QAction *StepListPane::addCommand(const QString &id, const QString &text, const QString &iconName,
@@ -450,7 +548,7 @@ void StepListPane::makeCommands()
     m_add = addCommand(u"add"_s, tr("Add a step or rule of any type"), u"plus"_s,
                        Qt::CTRL | Qt::SHIFT | Qt::Key_N, [this] {
                            m_addMenu->popup(m_view->mapToGlobal(QPoint()));
-                           m_addMenu->setActiveAction(m_addMenu->actions().constFirst());
+                           m_addMenu->setActiveAction(m_addMenu->actions().at(1));
                        });
     m_add->setShortcutContext(Qt::WidgetWithChildrenShortcut);
     m_addScript = addCommand(u"addScript"_s, tr("Add a script after the current step or rule"),
@@ -490,7 +588,9 @@ void StepListPane::makeCommands()
 void StepListPane::makeHeader()
 {
     m_header->title()->setObjectName(u"stepsTitle"_s);
-    m_addMenu->setObjectName(u"stepsAddMenu"_s);
+    connect(m_addMenu, &AddList::rowChosen, this, &StepListPane::startRow);
+    connect(m_addMenu, &AddList::stepChosen, this, &StepListPane::add);
+    connect(m_addMenu, &AddList::recipeChosen, this, &StepListPane::addRecipe);
     auto *add = new LinkButton(tr("+ Add"), m_header);
     add->setObjectName(u"stepsAdd"_s);
     add->setAccessibleName(tr("Add"));
@@ -503,8 +603,11 @@ void StepListPane::makeHeader()
 
 int StepListPane::contentHeight() const
 {
-    const int rows = m_view->rowsHeight()
-        + (m_view->isHeaderHidden() ? 0 : m_view->header()->height())
+    const auto heightOf = [this](const MessageBar *bar) {
+        return bar->hasMessage() ? bar->heightForWidth(width()) : 0;
+    };
+    const int rows = m_view->rowsHeight() + heightOf(m_answer) + heightOf(m_outdated)
+        + heightOf(m_offers) + (m_view->isHeaderHidden() ? 0 : m_view->header()->height())
         + (m_wantsTarget ? m_targetSpace->maximumHeight() : 0);
     // A drop in the gap below the rows goes after a final Iterator, and not into it.
     // Without the line for a new row, the gap is a whole row, which is easy to hit.
@@ -520,28 +623,6 @@ void StepListPane::setCrowded(bool isCrowded)
 {
     if (std::exchange(m_isCrowded, isCrowded) != isCrowded)
         arrangeTable();
-}
-
-void StepListPane::fillAddMenu()
-{
-    m_addMenu->clear();
-    m_oieMenu->clear();
-    const bool isFilter = m_list.part == StepPart::Filter;
-    if (!isFilter) {
-        m_addMenu->addAction(icon(stepKindIcon(StepKind::MessageBuilder)), tr("Set a field"), this,
-                             [this] { startTarget({}); });
-        m_addMenu->addAction(icon(stepKindIcon(StepKind::Iterator)),
-                             tr("Loop over segments or items"), this,
-                             [this] { startTarget(loopWords() + u' '); });
-    }
-    for (const StepKind kind : stepKinds(m_list.part, m_list.connector)) {
-        QMenu *menu = isFilter || kind == StepKind::JavaScript ? m_addMenu : m_oieMenu;
-        QAction *action = menu->addAction(icon(stepKindIcon(kind)), stepKindName(kind), this,
-                                          [this, kind] { add(kind); });
-        action->setObjectName(u"steps.add.%1"_s.arg(int(kind)));
-    }
-    if (!isFilter)
-        m_addMenu->addMenu(m_oieMenu);
 }
 
 void StepListPane::setList(const StepList &list)
@@ -560,11 +641,12 @@ void StepListPane::setList(const StepList &list)
     m_addScript->setText(isFilter ? tr("Add JavaScript rule") : tr("Add JavaScript step"));
     m_join->setVisible(isFilter);
     m_editScript->setVisible(!isFilter);
-    m_notice->dismiss();
-    fillAddMenu();
+    dismissNotices();
+    m_addMenu->setList(list, isFilter ? AddList::Rows::Omitted : AddList::Rows::Offered);
     m_typedTarget->hide();
     m_target->clear();
     m_revealed.clear();
+    m_beforeAdding.reset();
     m_next = {0};
     refresh();
     Q_EMIT currentChanged();
@@ -624,7 +706,7 @@ bool StepListPane::setTable(const QString &text, const mapping::Table &table,
 bool StepListPane::writeTable(const QString &text, const mapping::Table &table,
                               const mapping::RowPath &row, const FurtherEdit &further)
 {
-    m_notice->dismiss();
+    dismissNotices();
     m_document.endMerging();
     Result<void> written;
     const auto write = [&](PropertyTree &tree) {
@@ -650,13 +732,23 @@ bool StepListPane::writeTable(const QString &text, const mapping::Table &table,
     return written && done;
 }
 
-void StepListPane::showFailure(const Error &error, const std::function<void()> &quote)
+void StepListPane::showFailure(const Error &error)
 {
     ++m_failureCount;
     std::vector<MessageBar::Link> links;
-    if (quote)
-        links.push_back({tr("Put in quotes"), quote});
-    m_notice->show(MessageBar::Kind::Error, tr("Nothing was changed."), error.message, links);
+    if (!m_typedTarget->isHidden()) {
+        links.push_back({tr("Use the form"), [this, target = m_typedTarget->text()] {
+                             Q_EMIT rowRequested(NewRow::Set, target, {});
+                         }});
+    }
+    m_answer->show(MessageBar::Kind::Error, tr("Nothing was changed."), error.message, links);
+    Q_EMIT contentHeightChanged();
+}
+
+void StepListPane::showReading(const QString &text, const std::vector<MessageBar::Link> &others)
+{
+    m_answer->show(MessageBar::Kind::Info, text, {}, others);
+    Q_EMIT contentHeightChanged();
 }
 
 // Returns nothing unless the step at `path` is in a generated loop that has the field.
@@ -709,10 +801,16 @@ void StepListPane::refresh()
     const int count = std::exchange(m_nextCount, 1);
     m_isRefreshing = true;
     m_model->show(m_document.channel(), m_list);
+    if (m_answer->kind() == MessageBar::Kind::Info && m_answer->hasMessage()) {
+        m_answer->dismiss(); // Its other reading would undo this change.
+        Q_EMIT contentHeightChanged();
+    }
+    showTableState();
     if (next != m_revealed)
         m_revealed.clear();
     arrangeTable();
-    if (const StepPath at = current(); at != next || at.empty() || isHelper(at)) {
+    if (const StepPath at = current();
+        at != next || (at.empty() && !isAddingRow()) || isHelper(at)) {
         setCurrent(next.empty() ? StepPath{0} : next);
         QModelIndex also = m_view->currentIndex();
         for (int more = 1; more < count && also.isValid(); ++more) {
@@ -760,14 +858,14 @@ StepPath StepListPane::insertionPath() const
 {
     StepPath at = current();
     if (at.empty())
-        return {0};
+        return {isAddingRow() ? m_model->rowCount() : 0};
     ++at.back();
     return at;
 }
 
 void StepListPane::edit(const QString &text, const ChannelDocument::Change &change)
 {
-    m_notice->dismiss();
+    dismissNotices();
     m_document.endMerging();
     Result<void> applied;
     const Result<void> done = m_document.edit(
@@ -789,6 +887,35 @@ void StepListPane::insert(std::vector<PropertyTree> steps, const StepPath &to,
 void StepListPane::add(StepKind kind)
 {
     insert({newStep(kind, m_list.part)}, insertionPath(), tr("Add %1").arg(stepKindName(kind)));
+    Q_EMIT editRequested();
+}
+
+void StepListPane::addRecipe(const ScriptSnippet &recipe)
+{
+    m_document.flush();
+    dismissNotices();
+    m_document.endMerging();
+    // A recipe works on the whole message, and so does not go into a loop.
+    const StepPath next = insertionPath();
+    const StepPath to{next.front() + (next.size() > 1 ? 1 : 0)};
+    const auto insertRecipe = [&](PropertyTree &tree) {
+        insertSteps(tree, m_list, to, {recipeStep(recipe, m_list.part)});
+    };
+
+    m_next = to;
+    Result<void> added;
+    const Result<void> done = m_document.edit(
+        tr("Add %1").arg(recipe.title), [&](PropertyTree &tree) {
+            PropertyTree edited = tree;
+            added = prepareForRecipe(edited, m_list, recipe);
+            if (added)
+                added = editSteps(edited, m_list, insertRecipe, m_next);
+            if (added)
+                tree = std::move(edited);
+        });
+    m_next.clear();
+    if (!added || !done)
+        return showFailure(added ? done.error() : added.error());
     Q_EMIT editRequested();
 }
 

@@ -2,8 +2,11 @@
 #pragma once
 
 #include "engine/authoring/mapping/steps.h"
+#include "engine/model/errors/channel_problem.h"
 #include "ui/common/document/channel_document.h"
 #include "ui/common/widgets/focus_target.h"
+#include "ui/common/widgets/message_bar.h"
+#include "ui/editor/steps/add_list.h"
 #include "ui/editor/steps/field_drag.h"
 #include "ui/editor/steps/step_list_model.h"
 #include "ui/editor/steps/step_view.h"
@@ -13,19 +16,21 @@
 class QAction;
 class QLabel;
 class QLineEdit;
-class QMenu;
 
 namespace millrace::ui {
 
-class MessageBar;
 class PaneHeader;
+
+/// What a new row of the mapping table starts as.
+using NewRow = AddList::NewRow;
 
 /// Lists a filter's rules or a transformer's steps, with commands to add, reorder, disable, rename,
 /// copy, paste, import and export them. A transformer is shown as a mapping table, whose cells a
 /// TableEditor changes.
 ///
-/// Each change is one undo step in the document, which must outlive the pane. A failed edit, paste,
-/// import or export changes nothing and is reported in a notice. UI thread only.
+/// Each change is one undo step in the document, which must outlive the pane. A failed edit changes
+/// nothing, and is reported below the list. A failed paste, import or export is reported in a
+/// notice. UI thread only.
 class StepListPane : public QWidget, public TypedInput
 {
     Q_OBJECT
@@ -65,8 +70,16 @@ public:
     bool commitTyping() override;
     /// Opens the editor of a cell in the current row.
     void editCell(StepColumn column);
-    /// Says that nothing was changed, and why. If `quote` is set, a link offers to call it.
-    void showFailure(const Error &error, const std::function<void()> &quote = {});
+    /// Says below the list that nothing was changed, and why.
+    void showFailure(const Error &error);
+    /// Says there how an edit was understood. The next change of the document closes that.
+    void showReading(const QString &text, const std::vector<MessageBar::Link> &others);
+    /// Opens the form for a new row.
+    void startRow(NewRow kind) { Q_EMIT rowRequested(kind, {}, {}); }
+    /// While the form has a new row, no step is current. Selecting one ends that too.
+    void beginAddingRow();
+    void endAddingRow();
+    bool isAddingRow() const { return m_beforeAdding.has_value(); }
     /// Returns the text that reads or names `field` in the step at `path`: a plain path for a
     /// script, the name for a rule, and otherwise guarded JavaScript.
     QString expressionAt(const FieldDrag &field, const StepPath &path) const;
@@ -83,6 +96,9 @@ public:
     {
         m_model->setWarnings(std::move(warnings));
     }
+    /// Offers a row for each variable that, by the channel's `problems`, the settings of a
+    /// destination use and nothing sets.
+    void offerVariables(const std::vector<ChannelProblem> &problems);
     void dimOutcomes() { m_model->dimOutcomes(); }
     QTreeView *view() const { return m_view; }
     /// Returns the pane's actions. The objectName() of each is its command ID.
@@ -90,6 +106,8 @@ public:
 
     /// Adds a step after the current one.
     void add(StepKind kind);
+    /// Likewise for the script of `recipe`, with the settings that it needs.
+    void addRecipe(const ScriptSnippet &recipe);
     /// Adds the row, step or rule for a field. If the sample has several of it, a menu offers a
     /// loop.
     void addForField(const FieldDrag &field);
@@ -117,7 +135,10 @@ Q_SIGNALS:
     /// These ask for an edit of the table. The paths are from the time when they are emitted.
     void cellEdited(const millrace::ui::StepPath &path, int column, const QString &text);
     void sourceDropped(const millrace::ui::StepPath &path, const millrace::ui::FieldDrag &field);
-    void conversionRequested(const QPoint &globalPosition);
+    void conversionRequested();
+    /// The user wants a new row at the end of `loop`, or of the table if that is empty.
+    void rowRequested(millrace::ui::AddList::NewRow kind, const QString &target,
+                      const millrace::authoring::mapping::RowPath &loop);
     void targetTyped(const QString &text);
     void rowTyped(const QString &target, const QString &source);
     /// An inbound field was dropped on the list, and should be put into a variable at `to`.
@@ -135,7 +156,10 @@ private:
     void makeView();
     void makeTargetEdit();
     void arrangeTable();
-    void startTarget(const QString &text);
+    void makeBars();
+    void showTableState();
+    void updateOutdatedRows();
+    void dismissNotices();
     void activate(const QModelIndex &index);
     bool writeTable(const QString &text, const mapping::Table &table, const mapping::RowPath &row,
                     const FurtherEdit &further);
@@ -144,7 +168,6 @@ private:
     void makeCommands();
     QAction *addCommand(const QString &id, const QString &text, const QString &iconName,
                         const QKeySequence &key, std::function<void()> run);
-    void fillAddMenu();
     void refresh();
     void updateCommands();
     std::vector<StepPath> selected() const;
@@ -184,8 +207,12 @@ private:
     PaneHeader *m_header;
     QLabel *m_emptyText;
     MessageBar *m_notice;
-    QMenu *m_addMenu;
-    QMenu *m_oieMenu; ///< The kinds of steps that have a form.
+    MessageBar *m_answer; ///< Below the list: why an edit was refused, or how it was understood.
+    MessageBar *m_outdated; ///< Above it.
+    MessageBar *m_offers;
+    QStringList m_offeredVariables;
+    std::optional<StepPath> m_beforeAdding; ///< The step that was current before the new row.
+    AddList *m_addMenu;
     QList<QAction *> m_commands;
     QList<QAction *> m_ofList; ///< Those of m_commands that concern no particular step.
     QList<QAction *> m_stepCommands;

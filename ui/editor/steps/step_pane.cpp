@@ -11,6 +11,7 @@
 #include "ui/common/theme/icons.h"
 #include "ui/common/widgets/link_button.h"
 #include "ui/common/widgets/pane_header.h"
+#include "ui/editor/steps/mapping_table/row_form.h"
 #include "ui/editor/steps/step_form.h"
 
 #include <QLabel>
@@ -37,8 +38,8 @@ StepPane::StepPane(ChannelDocument &document, QWidget *parent)
       m_changeKind(new QAction(tr("Change the type…"), this)),
       m_showGenerated(new QAction(tr("Show the generated script"), this)),
       m_stack(new QStackedWidget(this)), m_form(new StepForm(document, this)),
-      m_generated(new QWidget(this)), m_generatedNote(new QLabel(m_generated)),
-      m_generatedScript(new ScriptEditor(m_generated))
+      m_rowForm(new RowForm(this)), m_generated(new QWidget(this)),
+      m_generatedNote(new QLabel(m_generated)), m_generatedScript(new ScriptEditor(m_generated))
 {
     m_changeKind->setObjectName(u"steps.changeKind"_s);
     m_showGenerated->setObjectName(u"steps.showGenerated"_s);
@@ -63,6 +64,7 @@ StepPane::StepPane(ChannelDocument &document, QWidget *parent)
     generatedLayout->addWidget(m_generatedNote);
     generatedLayout->addWidget(m_generatedScript, 1);
     m_stack->addWidget(m_form);
+    m_stack->addWidget(m_rowForm);
     m_stack->addWidget(m_generated);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -73,11 +75,13 @@ StepPane::StepPane(ChannelDocument &document, QWidget *parent)
     connect(&m_document, &ChannelDocument::changed, this, &StepPane::refresh);
     connect(close, &LinkButton::clicked, this, &StepPane::focusForm);
     connect(m_changeKind, &QAction::triggered, this, &StepPane::chooseKind);
-    connect(m_showGenerated, &QAction::toggled, this, [this] {
+    const auto switchView = [this] {
         refresh();
         showView();
         Q_EMIT editorChanged();
-    });
+    };
+    connect(m_showGenerated, &QAction::toggled, this, switchView);
+    connect(m_rowForm, &RowForm::activeChanged, this, switchView);
 }
 
 const PropertyTree *StepPane::step() const
@@ -99,7 +103,8 @@ void StepPane::show(const StepList &list, const StepPath &path, Form form)
 
 void StepPane::refresh()
 {
-    setVisible(step() && (m_wantedForm == Form::Shown || m_showGenerated->isChecked()));
+    setVisible(m_rowForm->isActive()
+               || (step() && (m_wantedForm == Form::Shown || m_showGenerated->isChecked())));
     for (QAction *command : commands())
         command->setEnabled(step());
     if (m_stack->currentWidget() == m_generated)
@@ -137,12 +142,15 @@ void StepPane::changeKind(StepKind kind)
 
 void StepPane::showView()
 {
-    if (!step())
-        return;
     m_form->flush();
-    m_stack->setCurrentWidget(m_showGenerated->isChecked() ? m_generated : m_form);
-    if (m_showGenerated->isChecked())
+    if (m_showGenerated->isChecked() && step()) {
+        m_stack->setCurrentWidget(m_generated);
         generate();
+    } else if (m_rowForm->isActive()) {
+        m_stack->setCurrentWidget(m_rowForm);
+    } else {
+        m_stack->setCurrentWidget(m_form);
+    }
 }
 
 // An Iterator and its children are generated as one script.
@@ -181,7 +189,7 @@ void StepPane::generate()
 
 ScriptEditor *StepPane::editor() const
 {
-    if (!step() || isHidden())
+    if (!step() || isHidden() || m_stack->currentWidget() == m_rowForm)
         return nullptr;
     if (m_stack->currentWidget() == m_generated)
         return m_generatedScript;
@@ -197,13 +205,16 @@ void StepPane::showGeneratedLine(int line)
 
 void StepPane::flush()
 {
+    m_rowForm->commit();
     m_form->flush();
 }
 
 void StepPane::focusForm()
 {
     m_showGenerated->setChecked(false);
-    if (!isHidden())
+    if (m_rowForm->isActive())
+        m_rowForm->focusFirst();
+    else if (!isHidden())
         m_form->focusFirst();
 }
 

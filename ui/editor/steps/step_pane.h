@@ -14,10 +14,12 @@ class QStackedWidget;
 
 namespace millrace::ui {
 
+class RowForm;
 class ScriptEditor;
 class StepForm;
 
-/// Shows the selected rule or step as its StepForm or as its generated script.
+/// Shows the selected rule or step as its StepForm, as the RowForm while that is active, or as
+/// its generated script.
 ///
 /// The script is generated in the background; if that fails, the view shows the reason. The
 /// document must outlive the pane. UI thread only.
@@ -29,13 +31,14 @@ public:
     explicit StepPane(ChannelDocument &document, QWidget *parent = nullptr);
 
     enum class Form { Shown, Hidden };
-    /// Shows the step at `path`. The pane is hidden if there is none, or if it would show only a
-    /// form that is not wanted.
+    /// Shows the step at `path`. Unless the RowForm is active, the pane is hidden if there is
+    /// none, or if it would show only a StepForm that is not wanted.
     void show(const StepList &list, const StepPath &path, Form form);
     /// Writes pending edits to the document.
     void flush();
     void focusForm();
     StepForm *form() const { return m_form; }
+    RowForm *rowForm() const { return m_rowForm; }
     /// Returns the script editor that is shown, or null if there is a form instead.
     ScriptEditor *editor() const;
     /// Shows the generated script at `line`.
@@ -44,7 +47,7 @@ public:
     QList<QAction *> commands() const { return {m_changeKind, m_showGenerated}; }
 
 Q_SIGNALS:
-    /// Emitted when the user switches the view, and when the script has been generated.
+    /// Emitted when the view is switched, and when the script has been generated.
     void editorChanged();
 
 private:
@@ -63,6 +66,7 @@ private:
     QAction *m_showGenerated;
     QStackedWidget *m_stack;
     StepForm *m_form;
+    RowForm *m_rowForm;
     QWidget *m_generated;
     QLabel *m_generatedNote;
     ScriptEditor *m_generatedScript;

@@ -147,8 +147,8 @@ private Q_SLOTS:
                                  "valueQuantity':{'value':";
         QCOMPARE(json(sample + "OBX|2|NM|NA||140\r"),
                  start + "5.6},'effectiveDateTime':'2026-03-02T08:30:15+00:00'}");
-        QCOMPARE(json(header + "OBX|1|ST|K||high|||||||||202603020830-0530\r"),
-                 start + "'high'},'effectiveDateTime':'2026-03-02T08:30:00-05:30'}");
+        QCOMPARE(json(header + "OBX|1|NM|K||7|||||||||202603020830-0530\r"),
+                 start + "7},'effectiveDateTime':'2026-03-02T08:30:00-05:30'}");
         QCOMPARE(json(header), "{'resourceType':'Observation'}");
     }
 
@@ -253,17 +253,23 @@ private Q_SLOTS:
         row("'R-'+#+$('site')", "\"R-\" + Count from 1 + ${site}");
         row("= 1 + 2", "=1 + 2");
         row("=f(msg['PID']['PID.8'][0].toString()) + msg['PID']['PID.5']['PID.5.1'].toString()",
-            "=f(Mapping.unescape(msg['PID']['PID.8'][0].toString())) + "
-            "Mapping.unescape(msg['PID']['PID.5']['PID.5.1'].toString())");
+            "=f(MappingTable.unescape(msg['PID']['PID.8'][0].toString())) + "
+            "MappingTable.unescape(msg['PID']['PID.5']['PID.5.1'].toString())");
         for (const char *unchanged : {"=f(msg['PID']['PID.5'])",
                                       "=msg['PID']['PID.8'].toString().replace('\\\\T\\\\', '&')"})
             row(unchanged, unchanged);
         row("PID5.1", "\"PID5.1\" is not an inbound field. Put text in quotation marks.");
-        for (const char *call :
-             {"shout(msg['PID'].toString())", "UUIDGenerator.getUUID()", "f('a')"})
-            row(call, "Type = before a JavaScript expression.");
+        for (const char *call : {"shout(msg['PID'].toString())", "UUIDGenerator.getUUID()",
+                                 "f('a')", "upper(name)", "msg['PID']"})
+            row(call,
+                "Type = before a JavaScript expression. Conversions are in the form, and a text "
+                "needs quotation marks.");
+        row("null",
+            "Type Current time, New ID, \"\" to clear the target, or \"null\" in quotation marks "
+            "for that text.");
+        row("only of PID-3.1 where PID-3.5 starts with M",
+            "only of PID-3.1 where PID-3.5 starts with \"M\"");
         row("Glucose (fasting)", "\"Glucose (fasting)\"");
-        row("msg['PID']", "Type = before a JavaScript expression.");
         row("msg['PID']['PID.8']['PID.8.1'].toString()", "PID-8.1");
         row("XMLList(msg['PID']['PID.3'][1])['PID.3.1'].toString()", "PID-3[2].1");
         row("PID-3.1 where PID-3.5 is MR, PI", "PID-3.1 where PID-3.5 is \"MR\", \"PI\"");
@@ -329,11 +335,6 @@ private Q_SLOTS:
         QVERIFY(refusedRuleValue(ruleValues(u"('A', 'B')"_s, field).front()));
         QCOMPARE(shownRuleValue(u"site"_s), u"=site"_s);
         QCOMPARE(ruleValues(u"true"_s, u"msg['active']"_s), QStringList(u"true"_s));
-
-        PropertyTree rule = newStep(StepKind::RuleBuilder, StepPart::Filter);
-        rule.set("values/string", "A01, A04");
-        QVERIFY(putInQuotes(stepFields(StepKind::RuleBuilder, StepPart::Filter).back(), rule, {1}));
-        QCOMPARE(rule.child("values")->children.back().text, "'A04'");
     }
 
     void readsAndShowsThePathsOfASearch()

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Tests how typed targets and sources are read, and what the editor of a row offers.
+// Tests how typed targets and sources are read.
 #include "tests/support/test_main.h"
 #include "tests/ui/editor/steps/steps_fixture.h"
 #include "ui/common/document/data_type_edits.h"
-
-#include <QLabel>
+#include "ui/common/widgets/link_button.h"
 
 namespace tst_typed_rows {
 
@@ -62,7 +61,6 @@ private Q_SLOTS:
         const QByteArray input = R"({"lines":[{"no":"a","sum":"1"},{"no":"b","sum":"2"}]})";
         start(u"JSON"_s, input, u"JSON"_s, R"({"claims":[{"id":"x","paid":"99"}]})");
         m_editor->typeRow(u"$.claims[0].id"_s, u"$.lines.no"_s);
-        m_editor->answer(0);
         m_editor->typeRow(u"paid"_s, u"$.lines.sum"_s);
         m_editor->typeRow(u"note"_s, u"\"new\""_s);
         QCOMPARE(output(input).simplified().replace(' ', ""),
@@ -113,36 +111,17 @@ private Q_SLOTS:
                 && !m_editor->current().data(ConvertibleRole).toBool());
     }
 
-    void convertOffersOnlyWhatApplies()
+    void aRowForSeveralSegmentsOffersTheOtherReading()
     {
-        const auto menuFor = [this](const QString &source, const QByteArray &input = sample) {
-            m_editor->start(transformer, input);
-            m_editor->typeRow(u"${value}"_s, source);
-            m_editor->steps().editCell(ConversionColumn);
-            return takeMenu();
-        };
-        const QString plain = menuFor(u"PID-7"_s);
-        QVERIFY(plain.contains(u"Trim") && !plain.contains(u"several")
-                && !plain.contains(u"Only if"));
-        QVERIFY(m_editor->current().data(ConvertibleRole).toBool());
-        QVERIFY(menuFor(u"PID-7"_s, header + "PID|||||||1970~1971\r").contains(u"several"));
-        QVERIFY(menuFor(u"PID-3.1"_s).contains(u"several")
-                && menuFor(u"OBX-2"_s).contains(u"several"));
-        QVERIFY(menuFor(u"PID-7 only if PV1-2 = I"_s).contains(u"Only if"));
-    }
-
-    void onlyAnExpressionGetsTheHintAboutToString()
-    {
-        const auto helpFor = [this](const QString &field) {
-            m_editor->start({0, StepPart::Filter}, sample);
-            m_editor->add(StepKind::RuleBuilder);
-            m_editor->typeField(field);
-            m_editor->find("step.field")->setFocus();
-            m_editor->find("step.condition")->setFocus();
-            return m_editor->find<QLabel>("stepHelp")->text();
-        };
-        QVERIFY(helpFor(u"$('ward')"_s).contains(u".toString()"));
-        QVERIFY(!helpFor(u"PV1-2"_s).contains(u".toString()"));
+        const QByteArray two = header + "OBX|1\rOBX|2\r";
+        m_editor->start(transformer, two);
+        const int before = m_editor->document().undoStack()->index();
+        m_editor->typeRow(u"OBX-2"_s, u"NM"_s);
+        QCOMPARE(output(two), header + "OBX|1|NM\rOBX|2|NM\r");
+        m_editor->find("stepsAnswer")->findChild<LinkButton *>()->click();
+        StepsEditor::settle();
+        QCOMPARE(output(two), header + "OBX|1|NM\rOBX|2\r");
+        QCOMPARE(m_editor->document().undoStack()->index(), before + 1);
     }
 };
 

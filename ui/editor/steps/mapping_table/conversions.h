@@ -2,14 +2,9 @@
 #pragma once
 
 /// \file
-/// Proposes and edits the conversions of a row in a mapping table. UI thread only.
+/// Proposes the conversions of a row in a mapping table. UI thread only.
 
 #include "ui/editor/steps/field_drag.h"
-
-#include <functional>
-
-class QMenu;
-class QWidget;
 
 namespace millrace::ui {
 
@@ -17,19 +12,21 @@ namespace millrace::ui {
 std::vector<mapping::Conversion> proposeConversions(const FieldDrag &source,
                                                     const FieldDrag &target);
 
-/// What the menu of conversions edits.
-struct ConversionSubject
+/// The fields between which a row converts. Either may be empty.
+struct ConvertedFields
 {
-    mapping::Assignment assignment;
-    bool isForJson = false;
-    bool mayCopyWhole = false;
-    FieldDrag source = {}; ///< Its types and codes are offered. May be empty, as may `target`.
+    FieldDrag source = {};
     FieldDrag target = {};
+    bool areSame = false; ///< The row rewrites its own field.
 };
 
-/// Returns a menu that turns each conversion on or off, or opens its dialog, and then calls
-/// `accept` with the changed assignment. It deletes itself when it closes.
-QMenu *conversionMenu(const ConversionSubject &subject, QWidget *parent,
-                      const std::function<void(const mapping::Assignment &)> &accept);
+/// Returns what a conversion starts with when the user adds it. A format that cannot be told from
+/// the sample is empty.
+mapping::Conversion startingConversion(mapping::Conversion::Kind kind,
+                                       const ConvertedFields &fields);
+/// Returns the codes that `field` may have, each with its meaning if that is known.
+std::vector<std::pair<QString, QString>> knownCodes(const FieldDrag &field);
+/// Returns the formats that the lists of a Date conversion offer.
+QStringList offeredDateFormats();
 
 } // namespace millrace::ui

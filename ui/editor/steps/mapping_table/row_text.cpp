@@ -49,7 +49,15 @@ std::vector<std::pair<QString, mapping::Source>> namedSources()
             {RowText::tr("Remove with notes"), {SourceKind::RemovalWithNotes}},
             {u"Remove"_s, {SourceKind::Removal}},
             {RowText::tr("Current time"), currentTimeSource()},
+            {RowText::tr("New ID"), newIdSource()},
             {RowText::tr("Message ID"), messageIdSource()}};
+}
+
+// A cell has one line.
+QString scriptSummary(const QString &script)
+{
+    const int lines = int(script.count(u'\n')) + 1;
+    return lines == 1 ? script : RowText::tr("JavaScript, %n lines", nullptr, lines);
 }
 
 QString shownSource(const mapping::Source &source, const mapping::Format &inbound)
@@ -58,6 +66,8 @@ QString shownSource(const mapping::Source &source, const mapping::Format &inboun
         if (source == named)
             return name;
     }
+    if (source.kind == SourceKind::Expression && source.text.contains(u'\n'))
+        return scriptSummary(source.text);
     return source.kind == SourceKind::Field && inbound.kind == FormatKind::Csv
         ? shownField(source.field, inbound, FirstItem::Named)
         : mapping::sourceText(source, inbound, mapping::PathRoot::Shown);
@@ -69,7 +79,7 @@ QString conversionText(const mapping::Conversion &conversion)
     if (conversion.kind == Kind::Codes)
         return RowText::tr("Table, %n codes", nullptr, int(conversion.codes.size()));
     if (conversion.kind == Kind::Expression)
-        return conversion.expression;
+        return scriptSummary(conversion.expression);
     const QString name = conversionName(conversion.kind);
     if (conversion.kind == Kind::Date)
         return u"%1 %2 → %3"_s.arg(name, conversion.from, conversion.to);
@@ -382,11 +392,21 @@ FoundField findField(const QString &written, const FieldLookup &lookup)
     return found;
 }
 
-// Matches a call such as f(), f('a') or f(msg…), but not a text such as "Glucose (fasting)".
+// Matches a call such as f(), upper(PID-5) or f(msg…), but not a text such as "Glucose (fasting)"
+// or "Result(s) pending".
 bool looksLikeCall(const QString &text)
 {
-    static const QRegularExpression call(uR"([\w$]\((?:\)|['"]|msg\b|tmp\b|\$\w*\())"_s);
+    static const QRegularExpression call(
+        uR"([\w$]\((?:\)|['"]|msg\b|tmp\b|\$\w*\()|^(?:new )?[A-Za-z_$][\w$.]*\(.*\);?$)"_s);
     return text.contains(call);
+}
+
+// Returns whether `text` is a word with which other tools name a value.
+bool looksLikeKeyword(const QString &text)
+{
+    static const QStringList words{u"now"_s,  u"today"_s, u"null"_s,  u"nil"_s,  u"undefined"_s,
+                                   u"uuid"_s, u"guid"_s,  u"empty"_s, u"blank"_s};
+    return words.contains(text, Qt::CaseInsensitive);
 }
 
 bool isInboundAccessor(const QString &text)
@@ -437,10 +457,21 @@ std::optional<mapping::Source> findSource(const QString &text, const FieldLookup
     return std::nullopt;
 }
 
+// Returns the segment that `text` names, if `target` is one of that name. For any other target, a
+// name such as ADD is a text.
+Path segmentLike(const Path &target, const QString &text, const FieldLookup &lookup)
+{
+    if (lookup.format.kind != FormatKind::Hl7 || target.empty() || !isHl7Segment(target.back()))
+        return {};
+    const Path segment = findField(text, lookup).path;
+    return !segment.empty() && segment.back().name == target.back().name ? segment : Path();
+}
+
 QRegularExpressionMatch matchPickedField(const QString &text)
 {
     static const QRegularExpression form(
-        uR"(^(?:(?<take>first|all) of (.+)|(.+?) where (?<condition>.+?)(?<optional>,? if any)?)$)"_s);
+        uR"(^(?:(?<take>only|first|all) of )?(?<field>.+?))"
+        R"((?: where (?<condition>.+?)(?<optional>,? if any)?)?$)"_s);
     return form.match(text);
 }
 
@@ -450,18 +481,16 @@ Result<mapping::Source> readPickedField(const QString &text, const FieldLookup &
 {
     using Pick = mapping::Source::Pick;
     const QRegularExpressionMatch match = matchPickedField(text);
-    std::optional<mapping::Source> source = findSource(match.captured(2) + match.captured(3),
-                                                       lookup);
+    std::optional<mapping::Source> source = findSource(match.captured(u"field"), lookup);
     if (!source || source->kind != SourceKind::Field)
         return Error{ErrorCode::NotFound, {}};
-    if (!match.captured(u"take").isEmpty()) {
-        source->pick = match.captured(u"take") == u"all" ? Pick::All : Pick::First;
-        return *source;
+    if (const QString take = match.captured(u"take"); !take.isEmpty())
+        source->pick = take == u"all" ? Pick::All : take == u"only" ? Pick::Only : Pick::First;
+    if (match.hasCaptured(u"condition")) {
+        ASSIGN_OR_RETURN(source->where,
+                         readQualifier(match.captured(u"condition"), source->field, lookup));
+        source->isMatchOptional = match.hasCaptured(u"optional");
     }
-
-    source->pick = match.captured(u"optional").isEmpty() ? Pick::Match : Pick::MatchOrNone;
-    ASSIGN_OR_RETURN(source->qualifier,
-                     readQualifier(match.captured(u"condition"), source->field, lookup));
     return *source;
 }
 
@@ -482,7 +511,8 @@ Result<mapping::Qualifier> qualifierFrom(const WrittenComparison &selection, con
     return qualifierFor(field, key,
                         {.values = selection.texts(),
                          .test = selection.test,
-                         .quantifier = selection.quantifier.value_or(selection.usualQuantifier())});
+                         .quantifier = selection.quantifier.value_or(selection.usualQuantifier()),
+                         .letterCase = selection.letterCase});
 }
 
 // Returns whether the two differ only in case, or in one or two letters that are side by side. In a
@@ -509,7 +539,7 @@ bool resemblesField(const QString &text, const FieldLookup &lookup)
         uR"(^(msg|tmp)\s*[\[.]|^\$[({a-z]|\[['"\d].*\]|\.toString\()"_s);
     static const QRegularExpression hl7(uR"(^([A-Z][A-Z0-9]{2})(([-._ /]*\d+)+[-.]?|[-.])$)"_s);
     static const QRegularExpression firstName(uR"(^[^./]+(?=[./]\S))"_s);
-    static const QRegularExpression choice(uR"(^(?:first|all)(?: of)? (\S+)|^(\S+) where\b)"_s,
+    static const QRegularExpression choice(uR"(^(?:only|first|all)(?: of)? (\S+)|^(\S+) where\b)"_s,
                                            QRegularExpression::CaseInsensitiveOption);
     if (text.contains(script) || withoutStage(text) != text || isRootedPath(text, lookup.format)
         || (lookup.format.kind != FormatKind::Hl7 && !typedFullPath(text, lookup.format).empty()))
@@ -552,7 +582,15 @@ Error notASource(const QString &text, const FieldLookup &lookup)
         !picked && picked.error().code == ErrorCode::Invalid)
         return picked.error();
     if (isInboundAccessor(text) || looksLikeCall(text))
-        return {ErrorCode::Invalid, RowText::tr("Type = before a JavaScript expression.")};
+        return {ErrorCode::Invalid,
+                RowText::tr("Type = before a JavaScript expression. Conversions are in the form, "
+                            "and a text needs quotation marks.")};
+    if (looksLikeKeyword(text)) {
+        return {ErrorCode::Invalid,
+                RowText::tr("Type Current time, New ID, \"\" to clear the target, or \"%1\" in "
+                            "quotation marks for that text.")
+                    .arg(text)};
+    }
     if (text.contains(u"${")) {
         return {ErrorCode::Invalid,
                 RowText::tr("To join a text and a variable, type them as in \"A-\" + ${id}.")};
@@ -583,7 +621,7 @@ bool isWordAsSegment(const QString &text, const Path &field, const FieldLookup &
 QString withUnescapedFields(QString expression)
 {
     static const QRegularExpression fieldText(
-        uR"((?<![\w$.'"]|Mapping\.unescape\())"
+        uR"((?<![\w$.'"]|MappingTable\.unescape\())"
         R"((?<path>(?:msg|XMLList\((?&path)\))(?:\[[^][]+\]|\.children\(\))*)\.toString\(\))"_s);
     static const QRegularExpression endsAtField(
         uR"(\[['"][A-Z\d]{3}(\.\d+)+['"]\](\.children\(\))?(\[\w+\]\)?)?$)"_s);
@@ -594,7 +632,7 @@ QString withUnescapedFields(QString expression)
     for (const QRegularExpressionMatch &match : fieldText.globalMatch(QString(expression))) {
         if (!match.captured(u"path").contains(endsAtField))
             continue;
-        const QString call = u"Mapping.unescape(%1)"_s.arg(match.captured());
+        const QString call = u"MappingTable.unescape(%1)"_s.arg(match.captured());
         expression.replace(match.capturedStart() + added, match.capturedLength(), call);
         added += call.size() - match.capturedLength();
     }
@@ -647,7 +685,7 @@ QString conversionName(mapping::Conversion::Kind kind)
     case Kind::Default: return RowText::tr("Default");
     case Kind::Codes: return RowText::tr("Table of codes");
     case Kind::Number: return RowText::tr("Number");
-    case Kind::Expression: return RowText::tr("Expression");
+    case Kind::Expression: return RowText::tr("JavaScript");
     case Kind::Boolean: break;
     }
     return RowText::tr("Boolean");
@@ -661,6 +699,26 @@ mapping::Source currentTimeSource()
 mapping::Source messageIdSource()
 {
     return {SourceKind::Expression, {}, u"connectorMessage.getMessageId()"_s};
+}
+
+mapping::Source newIdSource()
+{
+    return {SourceKind::Expression, {}, u"UUIDGenerator.getUUID()"_s};
+}
+
+mapping::Source expressionSource(const QString &typed, const mapping::Assignment &row,
+                                 const mapping::Format &inbound)
+{
+    // A variable may be meant for a script, which expects the escape sequences.
+    const bool unescapes = inbound.kind == FormatKind::Hl7 && row.variable.isEmpty();
+    return {SourceKind::Expression, {}, unescapes ? withUnescapedFields(typed) : typed};
+}
+
+QString withoutUnescapedFields(const QString &expression)
+{
+    static const QRegularExpression call(uR"(MappingTable\.unescape\((.*?\.toString\(\))\))"_s);
+    const QString typed = QString(expression).replace(call, uR"(\1)"_s);
+    return withUnescapedFields(typed) == expression ? typed : expression;
 }
 
 std::optional<RowCells> rowCells(const mapping::Row &row, const mapping::Table &table, CellUse use)
@@ -822,13 +880,8 @@ Result<void> readSources(const QString &text, FieldLookup lookup, mapping::Assig
         }
         if (const std::optional<mapping::Source> source = findSource(piece, lookup))
             return source;
-        // For any other target, the name of a segment such as ADD is a text.
-        if (lookup.format.kind == FormatKind::Hl7 && !assignment.target.empty()
-            && isHl7Segment(assignment.target.back())) {
-            const Path segment = findField(piece, lookup).path;
-            if (!segment.empty() && segment.back().name == assignment.target.back().name)
-                return mapping::Source{SourceKind::Field, segment};
-        }
+        if (const Path segment = segmentLike(assignment.target, piece, lookup); !segment.empty())
+            return mapping::Source{SourceKind::Field, segment};
         const Result<mapping::Source> picked = readPickedField(piece, lookup);
         const bool isJoin = splitOutsideQuotes(piece, u"+"_s).size() > 1;
         return picked && !isJoin ? std::optional(*picked) : std::nullopt;
@@ -841,11 +894,7 @@ Result<void> readSources(const QString &text, FieldLookup lookup, mapping::Assig
                      RowText::tr("The source is missing. To clear the target, type Remove.")};
 
     if (whole.startsWith(u'=')) {
-        // A variable may be meant for a script, which expects the escape sequences.
-        const bool unescapes = lookup.format.kind == FormatKind::Hl7
-            && assignment.variable.isEmpty();
-        const QString typed = whole.mid(1).trimmed();
-        sources = {{SourceKind::Expression, {}, unescapes ? withUnescapedFields(typed) : typed}};
+        sources = {expressionSource(whole.mid(1).trimmed(), assignment, lookup.format)};
     } else if (const std::optional<mapping::Source> only = find(whole)) {
         sources = {*only};
     } else {
@@ -860,8 +909,9 @@ Result<void> readSources(const QString &text, FieldLookup lookup, mapping::Assig
         const bool wasField =
             std::ranges::count(assignment.sources, SourceKind::Field, &mapping::Source::kind) > 0;
         if (sources.empty() && !wasField && !embedsSource(whole) && !looksLikeCall(whole)
-            && std::ranges::none_of(
-                unknown, [&](const QString &piece) { return resemblesField(piece, lookup); }))
+            && !looksLikeKeyword(whole) && std::ranges::none_of(unknown, [&](const QString &piece) {
+                   return resemblesField(piece, lookup);
+               }))
             sources = {{SourceKind::Constant, {}, whole}};
         else if (!unknown.isEmpty())
             return notASource(unknown.front(), lookup);
@@ -876,11 +926,24 @@ Result<void> readSources(const QString &text, FieldLookup lookup, mapping::Assig
             ? sources[at].kind != SourceKind::Constant
             : sources[at].kind == SourceKind::Constant && sources[at] == sources[1];
     assignment.separator = isSeparated ? sources[1].text : QString();
-    const std::vector<mapping::Source> earlier = std::exchange(assignment.sources, {});
+    assignment.sources.clear();
     for (size_t at = 0; at < sources.size(); at += isSeparated ? 2 : 1)
         assignment.sources.push_back(sources[at]);
-    assignment.joinsEmptyFields &= assignment.sources == earlier;
     return {};
+}
+
+Result<Path> readSourceField(const QString &text, const Path &target, FieldLookup lookup)
+{
+    lookup.untypedIndex = PathPart::single;
+    if (const auto source = findSource(text, lookup); source && !source->field.empty())
+        return source->field;
+    if (const Path segment = segmentLike(target, text, lookup); !segment.empty())
+        return segment;
+    if (lookup.format.kind == FormatKind::Hl7 || !readField(text, lookup))
+        return notAField(text);
+    return Error{
+        ErrorCode::Invalid,
+        RowText::tr("The sample has no field %1. To read it anyway, type msg.%1.").arg(text)};
 }
 
 Result<Path> readTestedField(const QString &text, FieldLookup lookup)
@@ -919,6 +982,7 @@ Result<mapping::Condition> readCondition(const QString &text, const FieldLookup 
                                  comparison.test,
                                  comparison.texts(),
                                  comparison.quantifier.value_or(comparison.usualQuantifier())};
+    condition.letterCase = comparison.letterCase;
 
     // A field that the sample lacks can be tested if it cannot be mistaken for anything else.
     const std::optional<mapping::Source> subject = findSource(comparison.field, lookup);
@@ -979,22 +1043,6 @@ Error notInSameItem()
     return {ErrorCode::Invalid,
             RowText::tr("After \"where\", name a field of the same segment or item, as in OBX-5 "
                         "where OBX-3 is K.")};
-}
-
-std::optional<QString> withQuotedValues(const QString &text)
-{
-    const ConditionSyntax syntax{.values = ConditionSyntax::Values::AlwaysTexts};
-    QString quoted;
-    if (const auto [source, tested] = splitOnlyIf(text); !tested.isEmpty()) {
-        if (const Result<WrittenCondition> condition = parseCondition(tested, syntax))
-            quoted = u"%1 only if %2"_s.arg(source, conditionLabel(*condition));
-    } else if (const QRegularExpressionMatch match = matchPickedField(text);
-               match.hasCaptured(u"condition")) {
-        if (const auto selections = parseSelections(match.captured(u"condition"), syntax))
-            quoted = u"%1 where %2%3"_s.arg(match.captured(3), selectionsLabel(*selections),
-                                            match.captured(u"optional"));
-    }
-    return quoted.isEmpty() || quoted == text ? std::nullopt : std::optional(quoted);
 }
 
 std::pair<QString, QString> splitOnlyIf(const QString &text)

@@ -23,6 +23,14 @@ QString conversionName(mapping::Conversion::Kind kind);
 /// The sources that fill MSH-7 and MSH-10 of a new HL7 message.
 mapping::Source currentTimeSource();
 mapping::Source messageIdSource();
+/// The source that gives a random UUID each time.
+mapping::Source newIdSource();
+/// Returns the source for the JavaScript that the user has typed for `row`. It unescapes each HL7
+/// field that the script reads, because the row escapes what it writes.
+mapping::Source expressionSource(const QString &typed, const mapping::Assignment &row,
+                                 const mapping::Format &inbound);
+/// Returns what the user has typed for such a source.
+QString withoutUnescapedFields(const QString &expression);
 
 /// What the first three columns show for a row, or what their editors start with.
 struct RowCells
@@ -75,6 +83,10 @@ Result<void> readTarget(const QString &text, const FieldLookup &lookup,
 /// empty, if it resembles or contains a field, variable or condition that it is not, or if a part
 /// of a join is unknown.
 Result<void> readSources(const QString &text, FieldLookup lookup, mapping::Assignment &assignment);
+/// Reads a text that can only be meant as the field from which `target` gets its value. Fails with
+/// Invalid unless the tree or the standard has it, or it begins with "msg.".
+Result<mapping::Path> readSourceField(const QString &text, const mapping::Path &target,
+                                      FieldLookup lookup);
 /// Like readField(), for the field of a condition. Without an index, it stands for all items in any
 /// group of segments, and an X12 element without a component stands for all of them.
 Result<mapping::Path> readTestedField(const QString &text, FieldLookup lookup);
@@ -88,9 +100,6 @@ Result<mapping::Qualifier> readQualifier(const QString &text, const mapping::Pat
                                          const FieldLookup &lookup);
 /// Returns the error for a `where` whose field lies outside the item that it is to select.
 Error notInSameItem();
-/// Returns the text of a source with quotation marks around each value of its condition. Returns
-/// nothing if that does not change it.
-std::optional<QString> withQuotedValues(const QString &text);
 /// Splits a text such as `"ER" only if PV1-2 = E` into the source and the condition, which may be
 /// empty.
 std::pair<QString, QString> splitOnlyIf(const QString &text);

@@ -3,23 +3,20 @@
 
 #include "engine/authoring/mapping/conditions.h"
 #include "engine/authoring/mapping/edits.h"
-#include "engine/authoring/mapping/hl7_messages.h"
+#include "engine/authoring/mapping/fhir_rows.h"
 #include "engine/authoring/mapping/matched_items.h"
 #include "engine/authoring/mapping/own_segments.h"
 #include "engine/authoring/mapping/steps.h"
 #include "engine/base/literals.h"
 #include "ui/editor/preview/preview_pane.h"
-#include "ui/editor/steps/mapping_table/condition_dialog.h"
 #include "ui/editor/steps/mapping_table/conversions.h"
 #include "ui/editor/steps/mapping_table/drop_question.h"
-#include "ui/editor/steps/mapping_table/value_choices.h"
+#include "ui/editor/steps/mapping_table/row_editor.h"
 #include "ui/editor/steps/message_trees.h"
 #include "ui/editor/steps/sample_pane.h"
 #include "ui/editor/steps/step_list_pane.h"
-#include "ui/editor/steps/typed_values.h"
 
 #include <QMenu>
-#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -29,35 +26,11 @@ namespace {
 
 using mapping::Assignment;
 
-// Returns the source if it is one field, or else an empty path.
-mapping::Path onlyField(const Assignment &assignment)
-{
-    return assignment.sources.size() == 1 ? assignment.sources.front().field : mapping::Path();
-}
-
 mapping::Source sourceFor(const FieldDrag &field)
 {
     return field.variable.isEmpty()
         ? mapping::Source{mapping::Source::Kind::Field, field.field}
         : mapping::Source{mapping::Source::Kind::Variable, {}, field.variable};
-}
-
-// Returns 1 for an HL7 field, 2 for a component and so on.
-qsizetype hl7Depth(const mapping::Path &path)
-{
-    return path.empty() ? 0 : path.back().name.count(u'.');
-}
-
-bool mayCopyWhole(const mapping::Table &table, const mapping::Path &source,
-                  const mapping::Path &target)
-{
-    using Kind = mapping::Format::Kind;
-    const Kind kind = table.inbound.kind;
-    return !source.empty() && !target.empty() && kind == table.targetFormat().kind
-        && kind != Kind::Csv
-        && (kind != Kind::Hl7
-            || (hl7Depth(source) == hl7Depth(target)
-                && (hl7Depth(source) > 0 || source.back().name == target.back().name)));
 }
 
 // The first repetition of an HL7 field stands for all. A text keeps the parts of an HL7 component
@@ -82,73 +55,8 @@ std::optional<Assignment> wholeCopy(const mapping::Table &table, mapping::Path s
                       .copy = Assignment::Copy::Whole};
 }
 
-bool hasParticularItem(const mapping::Path &path)
-{
-    return std::ranges::any_of(path, [](const mapping::PathPart &part) { return part.index >= 0; });
-}
-
-bool hasQualifiedSource(const Assignment &assignment)
-{
-    return std::ranges::any_of(assignment.sources, mapping::isQualified);
-}
-
-// Removes the indexes that the editor has given a target, if a condition selects its item.
-void targetMatches(Assignment &assignment, const mapping::Table &table)
-{
-    assignment = withMatchedTarget(assignment, table);
-
-    // Each repetition of a field in a matching segment stays in its place.
-    const std::optional<mapping::MatchedItems> matched = matchedItems(assignment, table);
-    if (matched && table.inbound.kind == mapping::Format::Kind::Hl7
-        && mapping::withoutFirstIndexes(assignment.target) == matched->source.field)
-        assignment.target = matched->source.field;
-}
-
-// Likewise, but keeps an index that is in the `typed` text of the target.
-void followTypedTarget(Assignment &assignment, const QString &typed, const mapping::Table &table)
-{
-    assignment.hasUnconfirmedTarget = false;
-    if (!typed.contains(u'['))
-        return targetMatches(assignment, table);
-
-    const Assignment matching = withMatchedTarget(assignment, table);
-    const QString shown = shownField(matching.target, table.targetFormat(),
-                                     mapping::FirstItem::Named);
-    const bool keepsIndexes = shown.mid(shown.indexOf(u'['))
-        == typed.mid(typed.indexOf(u'[')).trimmed();
-    if (keepsIndexes)
-        assignment = matching;
-}
-
-// Adapts the target to a condition that the sources have gained or lost since `before`.
-void followCondition(Assignment &assignment, const Assignment &before, const mapping::Table &table,
-                     const FieldLookup &targets)
-{
-    const bool changedMatches = matchedItems(before, table).has_value();
-    const bool isItemSettled = mayMeanMatchedItem(before, table) && !changedMatches;
-    if (assignment.sources == before.sources || isItemSettled)
-        return;
-
-    if (changedMatches)
-        assignment = withMatchedTarget(assignment, table);
-    else if (mayMeanMatchedItem(assignment, table))
-        targetMatches(assignment, table);
-    if (matchedItems(assignment, table))
-        return;
-
-    // Outside HL7, only the sample tells which parts need their indexes again.
-    if (changedMatches && table.inbound.kind != mapping::Format::Kind::Hl7) {
-        const QString text = shownField(assignment.target, table.inbound,
-                                        mapping::FirstItem::Named);
-        if (const Result<mapping::Path> target = readField(text, targets))
-            assignment.target = *target;
-    } else if (hasQualifiedSource(assignment)) {
-        assignment.target = explicitTarget(assignment, table);
-    }
-}
-
-// A row does not record whether the index of its target was typed. So if followCondition() has
-// removed one from the row at `path`, this returns the table without and with it, for a question.
+// A row does not record whether the index of its target was typed. So if followSources() has
+// removed one from the row at `path`, this returns the table without and with it.
 std::vector<mapping::DropChoice> targetChoices(const mapping::Table &table,
                                                const mapping::RowPath &path,
                                                const Assignment &before)
@@ -162,34 +70,10 @@ std::vector<mapping::DropChoice> targetChoices(const mapping::Table &table,
     return choices;
 }
 
-// Adapts the target of the row at `path` to its new sources.
-void keepRepetitions(Assignment &assignment, const mapping::Table &table,
-                     const mapping::RowPath &path)
-{
-    if (table.isInPlace && hasQualifiedSource(assignment))
-        return;
-
-    const auto readsAll = [](const mapping::Source &source) {
-        return !source.field.empty() && !hasParticularItem(source.field);
-    };
-    // In place, a whole field without an index would lose its other repetitions.
-    if (std::ranges::any_of(assignment.sources, readsAll)
-        && (!table.isInPlace || hl7Depth(assignment.target) > 1))
-        assignment = keepingRepetitions(assignment, table,
-                                        rowsIn(table, {path.begin(), path.end() - 1}));
-}
-
 bool isForEverySegment(const mapping::DropChoice &choice)
 {
     const auto *assignment = std::get_if<Assignment>(&rowAt(choice.table, choice.row)->content);
     return assignment && namesEverySegment(*assignment);
-}
-
-// Returns whether a target such as "OBX[2]-5" or "OBX/NTE-3" says which of the segments it means.
-bool namesOneSegment(const QString &typed)
-{
-    const QString segments = typed.section(u'-', 0, 0).section(u'.', 0, 0);
-    return segments.contains(u'[') || segments.contains(u'/');
 }
 
 // Returns whether `choice` goes through a list of which the `typed` target names one item.
@@ -206,55 +90,6 @@ bool loopsOverTypedItem(const mapping::DropChoice &choice, const QString &typed)
         const QString item = QString(list.back().name).replace(u'.', u'-') + u'[';
         return typed.contains(item, Qt::CaseInsensitive);
     });
-}
-
-void replacePrefix(mapping::Path &path, const mapping::Path &before, const mapping::Path &after)
-{
-    if (before.empty() || !startsWith(path, before))
-        return;
-    path.erase(path.begin(), path.begin() + std::ssize(before));
-    path.insert(path.begin(), after.begin(), after.end());
-}
-
-// Calls `change` with each source or target path in `row` and in its rows.
-void changePaths(mapping::Row &row, StepColumn column,
-                 const std::function<void(mapping::Path &)> &change)
-{
-    if (auto *assignment = std::get_if<Assignment>(&row.content)) {
-        if (column == TargetColumn)
-            change(assignment->target);
-        for (mapping::Source &source : assignment->sources) {
-            if (column == SourceColumn)
-                change(source.field);
-        }
-        if (column == SourceColumn && assignment->condition)
-            change(assignment->condition->subject.field);
-    } else if (auto *loop = std::get_if<mapping::Loop>(&row.content)) {
-        change(column == TargetColumn ? loop->target : loop->source);
-        if (column == SourceColumn && loop->condition)
-            change(loop->condition->subject.field);
-    }
-    for (mapping::Row &inner : row.rows)
-        changePaths(inner, column, change);
-}
-
-// Returns whether notes can follow the segment `target`, by the standard or in the tree. An order
-// takes them along anyway.
-bool mayHaveNotes(const mapping::Path &target, const FieldLookup &lookup)
-{
-    static const QStringList others{u"NTE"_s, u"OBR"_s, u"ORC"_s};
-    if (lookup.format.kind != mapping::Format::Kind::Hl7 || target.empty() || hl7Depth(target) > 0
-        || others.contains(target.back().name) || target.back().name.startsWith(u'Z'))
-        return false;
-
-    QStringList segments{lookup.format.structure, mapping::commonHl7Structure(), u"|"_s};
-    for (const mapping::Path &field : lookup.fields) {
-        if (hl7Depth(field) == 0)
-            segments << field.back().name;
-    }
-    const QRegularExpression withNotes(
-        uR"(%1\*? \(?((PD1|ARV|TQ1)\*? )*(NTE|PRT|TCD|SID))"_s.arg(target.back().name));
-    return segments.join(u' ').contains(withNotes);
 }
 
 // Applies the condition of each answer's row where that answer has put it. Answers that cannot have
@@ -324,7 +159,6 @@ TableEditor::TableEditor(ChannelDocument &document, StepListPane &steps, Message
 {
     m_onlyIf->setObjectName(u"steps.onlyIf"_s);
     m_onlyIf->setEnabled(false);
-    connect(m_onlyIf, &QAction::triggered, this, &TableEditor::editCondition);
     m_map->setObjectName(u"steps.map"_s);
     m_map->setShortcut(QKeySequence(u"Ctrl+L"_s));
     m_map->setShortcutContext(Qt::WidgetShortcut);
@@ -377,10 +211,15 @@ TableEditor::TableEditor(ChannelDocument &document, StepListPane &steps, Message
     connect(
         &steps, &StepListPane::variableRequested, this,
         [this](const FieldDrag &field, const StepPath &to) { report(mapToVariable(field, to)); });
-    connect(&steps, &StepListPane::conversionRequested, this, &TableEditor::editConversions);
     connect(&steps, &StepListPane::valueRequested, trees.outbound(), &SamplePane::editValue,
             Qt::QueuedConnection);
     updateCommand();
+}
+
+void TableEditor::attach(StepPane &pane)
+{
+    auto *rows = new RowEditor(m_document, m_steps, *m_trees.inbound(), pane, *this);
+    connect(m_onlyIf, &QAction::triggered, rows, &RowEditor::editCondition);
 }
 
 void TableEditor::addRemoveCommand(SamplePane &pane)
@@ -420,26 +259,19 @@ SamplePane &TableEditor::targets() const
     return m_steps.table().isInPlace ? *m_trees.inbound() : *m_trees.outbound();
 }
 
+TableFields TableEditor::fields() const
+{
+    return {m_trees.inbound()->fields(), targets().fields()};
+}
+
 FieldLookup TableEditor::sourceLookup(const std::vector<mapping::Loop> &loops) const
 {
-    FieldLookup lookup{m_steps.table().inbound, m_trees.inbound()->fields()};
-    lookup.isInPlace = m_steps.table().isInPlace;
-    lookup.isSource = true;
-    for (const mapping::Loop &loop : loops)
-        lookup.lists.push_back(loop.source);
-    return lookup;
+    return fields().sourceLookup(m_steps.table(), loops);
 }
 
 FieldLookup TableEditor::targetLookup(const std::vector<mapping::Loop> &loops) const
 {
-    const mapping::Table &table = m_steps.table();
-    FieldLookup lookup{table.targetFormat(), targets().fields()};
-    lookup.isInPlace = table.isInPlace;
-    for (const mapping::Loop &loop : loops) {
-        if (!loop.target.empty() || table.isInPlace)
-            lookup.lists.push_back(loop.target.empty() ? loop.source : loop.target);
-    }
-    return lookup;
+    return fields().targetLookup(m_steps.table(), loops);
 }
 
 void TableEditor::report(const Result<void> &result)
@@ -498,6 +330,11 @@ void TableEditor::selectFieldsOfRow()
 Result<void> TableEditor::mapFields(const FieldDrag &source, const FieldDrag &target)
 {
     const mapping::Table &table = flushedTable();
+    if (const mapping::TypeDrop drop{source.field, source.type, target.field, target.type};
+        table.inbound.kind == mapping::Format::Kind::Hl7 && hasFhirRows(drop))
+        return offer(planTypeDrop(table, drop, {m_trees.inbound()->repeatedLevels(drop.source)}),
+                     Origin::Drag);
+
     std::optional<FieldDrag> from = m_trees.inbound()->wholeTextIn(source);
     std::optional<FieldDrag> to = targets().textIn(target);
     const bool isWhole = source.hasParts && wholeCopy(table, source.field, target.field);
@@ -636,10 +473,10 @@ void TableEditor::replaceSource(const StepPath &path, const FieldDrag &field)
         readings[1].separator = u" "_s;
     for (Assignment &reading : readings) {
         reading.copy = Assignment::Copy::Text;
-        reading.joinsEmptyFields = false;
-        keepRepetitions(reading, table, row);
-        followCondition(reading, *present, table, targetLookup(loopsAround(table, row)));
-        reading = withOwnSegments(reading, table);
+        mapping::Table changed = table;
+        auto &adapted = std::get<Assignment>(rowAt(changed, row)->content = reading);
+        followSources(changed, row, *present, fields());
+        reading = withOwnSegments(adapted, table);
     }
 
     ask(tr("This row has a source. Replace it, or join the two?"),
@@ -706,16 +543,7 @@ void TableEditor::submitSource(const QString &text, const mapping::Path &target,
                       {*field, quoted});
     }
 
-    if (const Result<void> applied = apply(text); !applied) {
-        const std::optional<QString> withValues = withQuotedValues(text);
-        if (Assignment row;
-            withValues && readRowSource(*withValues, {}, row) && !readRowSource(text, {}, row))
-            return m_steps.showFailure(applied.error(),
-                                       [=, this] { submitSource(*withValues, target, apply); });
-        const bool mayBeText = (!isReadable || isBareText) && !source.isEmpty();
-        m_steps.showFailure(applied.error(),
-                            mayBeText ? [=] { finish(quoted); } : std::function<void()>());
-    }
+    report(apply(text));
 }
 
 // The rows of a loop leave out the path to their item, so a new target may do the same. Returns the
@@ -759,19 +587,6 @@ mapping::Path TableEditor::typedTarget(const QString &text) const
     return readTarget(text, targetLookup({}), assignment) ? assignment.target : mapping::Path();
 }
 
-// Without an index, the target of a removal stands for all items, in any group of segments.
-Result<mapping::Path> TableEditor::readRemovedField(const QString &text,
-                                                    const std::vector<mapping::Loop> &loops) const
-{
-    FieldLookup lookup = targetLookup(loops);
-    lookup.untypedIndex = mapping::PathPart::single;
-    if (lookup.format.kind == mapping::Format::Kind::Csv && text.trimmed() == u"row")
-        return mapping::Path{{u"row"_s}};
-    if (lookup.format.kind == mapping::Format::Kind::Hl7 && loops.empty())
-        lookup.fields.clear();
-    return readField(withoutEvery(text).value_or(text), lookup);
-}
-
 // Reads the sources, and the condition if one follows them.
 Result<void> TableEditor::readRowSource(const QString &text,
                                         const std::vector<mapping::Loop> &loops,
@@ -790,7 +605,6 @@ Result<void> TableEditor::readRowSource(const QString &text,
     return {};
 }
 
-// Gives an assignment with a typed source what a drag would.
 void TableEditor::adaptToFields(Assignment &assignment) const
 {
     const mapping::Path path = onlyField(assignment);
@@ -798,7 +612,8 @@ void TableEditor::adaptToFields(Assignment &assignment) const
         return;
     const FieldDrag source = m_trees.inbound()->fieldAt(path);
     const auto whole = wholeCopy(m_steps.table(), path, assignment.target);
-    const bool isChosen = assignment.sources.front().pick != mapping::Source::Pick::Unchosen;
+    const mapping::Source &first = assignment.sources.front();
+    const bool isChosen = first.pick != mapping::Source::Pick::Usual || first.where;
     if (whole && !isChosen && source.hasParts && source.field.back().name == path.back().name)
         assignment = {.target = whole->target,
                       .sources = whole->sources,
@@ -882,15 +697,8 @@ Result<void> TableEditor::setValue(const FieldDrag &target, const QString &text)
 Result<void> TableEditor::addTarget(const QString &text)
 {
     const mapping::Table &table = flushedTable();
-    if (const auto lists = splitLoopText(text)) {
-        ASSIGN_OR_RETURN(const mapping::Path source, readList(lists->second, sourceLookup({})));
-        if (lists->first.isEmpty())
-            return offer(planLoop(table, source, {}), Origin::Typing);
-        ASSIGN_OR_RETURN(mapping::Path target, readList(lists->first, targetLookup({})));
-        if (const Result<mapping::Path> item = readField(lists->first, targetLookup({})))
-            target.back().index = item->back().index;
-        return offer(planLoop(table, source, target), Origin::Typing);
-    }
+    if (const auto lists = splitLoopText(text))
+        return offer(planTypedLoop(table, lists->first, lists->second, fields()), Origin::Typing);
 
     Assignment assignment{{}, std::vector<mapping::Source>(1)};
     RETURN_IF_ERROR(readTarget(text, targetLookup({}), assignment));
@@ -927,8 +735,17 @@ Result<void> TableEditor::addRow(const QString &target, const QString &source)
     RETURN_IF_ERROR(readTarget(target, targetLookup({}), assignment));
     RETURN_IF_ERROR(readRowSource(source, {}, assignment));
     if (assignment.isRemoval()) {
-        ASSIGN_OR_RETURN(assignment.target, readRemovedField(target, {}));
-        return offer(planRow(m_steps.table(), assignment), Origin::Typing);
+        ASSIGN_OR_RETURN(assignment.target, readRemovedField(target, targetLookup({})));
+    }
+    return offer(planNewRow(assignment, target, source), Origin::Typing);
+}
+
+Result<TableEditor::Choices> TableEditor::planNewRow(Assignment assignment, const QString &target,
+                                                     const QString &source) const
+{
+    if (assignment.isRemoval()) {
+        ASSIGN_OR_RETURN(Choices choices, planRow(m_steps.table(), assignment));
+        return withConditions(std::move(choices));
     }
 
     adaptToFields(assignment);
@@ -942,7 +759,7 @@ Result<void> TableEditor::addRow(const QString &target, const QString &source)
     };
     if (!std::ranges::all_of(choices, isRuledOut))
         std::erase_if(choices, isRuledOut);
-    return offer(choices, Origin::Typing);
+    return withConditions(std::move(choices));
 }
 
 Result<void> TableEditor::editCell(const StepPath &path, int column, const QString &text)
@@ -951,182 +768,62 @@ Result<void> TableEditor::editCell(const StepPath &path, int column, const QStri
     const mapping::RowPath row = rowOfStep(table, path);
     if (row.empty())
         return {};
-
-    const bool isOutputPosition = column == TargetColumn
-        && std::holds_alternative<Assignment>(rowAt(table, row)->content);
-    if (isOutputPosition)
-        table = withNumbering(table, mapping::Numbering::Steps);
-    auto *assignment = std::get_if<Assignment>(&rowAt(table, row)->content);
-    if (!assignment)
+    if (!std::holds_alternative<Assignment>(rowAt(table, row)->content))
         return editLoop(table, row, column, text);
 
-    const std::vector<mapping::Loop> loops = loopsAround(table, row);
-    const Assignment before = *assignment;
-    const bool isNew = column == SourceColumn
-        && assignment->sources == std::vector<mapping::Source>(1);
+    const Assignment before = std::get<Assignment>(rowAt(table, row)->content);
     if (column == SourceColumn) {
-        RETURN_IF_ERROR(readRowSource(text, loops, *assignment));
-        // The target of a removal stands for all segments, also once it gets a value.
-        if (before.isRemoval() && loops.empty() && segmentCount(before.target) == 1
-            && before.target.front().index == mapping::PathPart::single
-            && mayRepeatInHl7(before.target.front()))
-            *assignment = forEverySegment(*assignment, table);
-    } else if (assignment->isRemoval()) {
-        ASSIGN_OR_RETURN(assignment->target, readRemovedField(text, loops));
-    } else {
-        // Only an index makes a row for every segment one for a single segment.
-        assignment->isForEverySegment &= !namesOneSegment(text);
-        RETURN_IF_ERROR(readTarget(text, targetLookup(loops), *assignment));
-    }
-    if (!mayCopyWhole(table, onlyField(*assignment), assignment->target))
-        assignment->copy = Assignment::Copy::Text;
-    if (isNew)
-        adaptToFields(*assignment);
-    if (column == SourceColumn) {
-        keepRepetitions(*assignment, table, row);
-        if (const Result<mapping::Path> item = readField(text, sourceLookup(loops)))
-            keepCopiedItem(*assignment, item->back().index, table.inbound.kind);
-        followCondition(*assignment, before, table, targetLookup(loops));
+        RETURN_IF_ERROR(editSource(table, row, text));
         if (const Choices choices = targetChoices(table, row, before); !choices.empty())
             return offer(choices, Origin::Typing);
     } else {
-        followTypedTarget(*assignment, text, table);
-    }
-    *assignment = withOwnSegments(*assignment, table);
-    if (assignment->condition) {
-        const mapping::Condition condition = *assignment->condition;
-        assignment->condition = before.condition;
-        ASSIGN_OR_RETURN(*assignment, withCondition(*assignment, condition, table));
+        RETURN_IF_ERROR(setTarget(table, row, text, fields()));
     }
 
-    if (isOutputPosition)
-        table = withNumbering(table, mapping::Numbering::Template);
+    auto &assignment = std::get<Assignment>(rowAt(table, row)->content);
+    assignment = withOwnSegments(assignment, table);
+    if (const auto condition = std::exchange(assignment.condition, before.condition)) {
+        ASSIGN_OR_RETURN(assignment, withCondition(assignment, condition, table));
+    }
     m_steps.setTable(tr("Edit a mapping"), table, m_steps.currentRow());
     selectFieldsOfRow();
+    return {};
+}
+
+Result<void> TableEditor::editSource(mapping::Table &table, const mapping::RowPath &path,
+                                     const QString &text) const
+{
+    auto &assignment = std::get<Assignment>(rowAt(table, path)->content);
+    const Assignment before = assignment;
+    const std::vector<mapping::Loop> loops = loopsAround(table, path);
+    RETURN_IF_ERROR(readRowSource(text, loops, assignment));
+    if (before.sources == std::vector<mapping::Source>(1))
+        adaptToFields(assignment);
+    followSources(table, path, before, fields());
+    if (const Result<mapping::Path> item = readField(text, sourceLookup(loops)))
+        keepCopiedItem(assignment, item->back().index, table.inbound.kind);
     return {};
 }
 
 Result<void> TableEditor::editLoop(mapping::Table table, const mapping::RowPath &path, int column,
                                    const QString &text)
 {
-    mapping::Row &row = *rowAt(table, path);
-    auto *loop = std::get_if<mapping::Loop>(&row.content);
+    auto *loop = std::get_if<mapping::Loop>(&rowAt(table, path)->content);
     if (!loop)
         return {};
 
-    std::vector<mapping::Loop> loops = loopsAround(table, path);
-    const bool isBlank = text.trimmed().isEmpty();
-    if (column == ConversionColumn) {
-        loops.push_back(*loop);
-        // The label of an older condition would be read with today's meaning.
-        if (loop->condition && text == conditionText(*loop->condition, table))
-            return {};
+    if (column == TargetColumn) {
+        RETURN_IF_ERROR(setLoopTarget(table, path, text, fields()));
+    } else if (column == SourceColumn) {
+        RETURN_IF_ERROR(setLoopSource(table, path, text, fields()));
+    } else if (text.trimmed().isEmpty()) {
         loop->condition.reset();
-        if (!isBlank) {
-            ASSIGN_OR_RETURN(loop->condition, readCondition(text, sourceLookup(loops)));
-        }
-    } else if (column == TargetColumn && isBlank) {
-        loop->target.clear();
-        loop->templateItem.reset();
     } else {
-        const bool isTarget = column == TargetColumn;
-        ASSIGN_OR_RETURN(const mapping::Path list,
-                         readList(text, isTarget ? targetLookup(loops) : sourceLookup(loops)));
-        const mapping::Path before = isTarget ? loop->target : loop->source;
-        changePaths(row, StepColumn(column),
-                    [&](mapping::Path &one) { replacePrefix(one, before, list); });
-        (isTarget ? loop->target : loop->source) = list;
-        if (isTarget && !table.isInPlace) {
-            const Result<mapping::Path> item = readField(text, targetLookup(loops));
-            if (item && text.trimmed().endsWith(u']'))
-                loop->templateItem = std::max(item->back().index, 0);
-            else if (list != before)
-                loop->templateItem = 0;
-        }
+        std::vector<mapping::Loop> loops = loopsAround(table, path);
+        loops.push_back(*loop);
+        ASSIGN_OR_RETURN(loop->condition, readCondition(text, sourceLookup(loops)));
     }
-
     m_steps.setTable(tr("Edit a loop"), table, m_steps.currentRow());
-    return {};
-}
-
-void TableEditor::editConversions(const QPoint &position)
-{
-    const mapping::Table &table = flushedTable();
-    const mapping::RowPath row = m_steps.currentRow();
-    const auto *assignment = row.empty() ? nullptr
-                                         : std::get_if<Assignment>(&rowAt(table, row)->content);
-    if (!assignment || assignment->isRemoval())
-        return editCondition();
-
-    const mapping::Path source = onlyField(*assignment);
-    const ConversionSubject subject{
-        *assignment, table.targetFormat().kind == mapping::Format::Kind::Json,
-        assignment->conversions.empty() && mayCopyWhole(table, source, assignment->target),
-        m_trees.inbound()->fieldAt(source), targets().fieldAt(targetInTemplate(table, row))};
-    const auto accept = [this, row, before = *assignment](Assignment changed) {
-        // Someone else may have saved the channel while the dialog was open.
-        mapping::Table now = flushedTable();
-        if (mapping::Row *edited = rowAt(now, row);
-            edited && edited->content == mapping::Row::Content(before)) {
-            followCondition(changed, before, now, targetLookup(loopsAround(now, row)));
-            edited->content = changed.isForEverySegment ? withOwnSegments(changed, now) : changed;
-            if (const Choices choices = targetChoices(now, row, before); !choices.empty())
-                return report(offer(choices, Origin::Typing));
-            m_steps.setTable(tr("Change a conversion"), now, row);
-        } else {
-            report(Error{ErrorCode::Invalid, tr("The row was changed elsewhere.")});
-        }
-    };
-
-    QMenu *menu = conversionMenu(subject, &m_steps, accept);
-    addValueChoices(menu, *assignment, table, sourceLookup(loopsAround(table, row)), accept);
-    if (assignment->condition) { // The cell shows it.
-        menu->addSeparator();
-        menu->addAction(m_onlyIf);
-    }
-    menu->popup(position);
-}
-
-void TableEditor::editCondition()
-{
-    const mapping::Table &table = flushedTable();
-    const mapping::RowPath path = m_steps.currentRow();
-    if (path.empty())
-        return;
-
-    const mapping::Row::Content content = rowAt(table, path)->content;
-    std::vector<mapping::Loop> loops = loopsAround(table, path);
-    std::optional<mapping::Condition> present;
-    if (const auto *loop = std::get_if<mapping::Loop>(&content))
-        present = loops.emplace_back(*loop).condition;
-    else if (const auto *assignment = std::get_if<Assignment>(&content))
-        present = assignment->condition;
-    else
-        return;
-    askForCondition(present, sourceLookup(loops), &m_steps,
-                    [=, this](const std::optional<mapping::Condition> &condition) {
-                        return setCondition(path, content, condition);
-                    });
-}
-
-Result<void> TableEditor::setCondition(const mapping::RowPath &path,
-                                       const mapping::Row::Content &before,
-                                       const std::optional<mapping::Condition> &condition)
-{
-    // Someone else may have saved the channel while the dialog was open.
-    mapping::Table table = flushedTable();
-    mapping::Row *row = rowAt(table, path);
-    if (!row || row->content != before)
-        return Error{ErrorCode::Invalid, tr("The row was changed elsewhere.")};
-
-    if (auto *loop = std::get_if<mapping::Loop>(&row->content)) {
-        loop->condition = condition;
-    } else {
-        ASSIGN_OR_RETURN(row->content,
-                         withCondition(std::get<Assignment>(before), condition, table));
-    }
-    RETURN_IF_ERROR(checkTable(table));
-    m_steps.setTable(tr("Change a condition"), table, path);
     return {};
 }
 
@@ -1139,33 +836,57 @@ Result<void> TableEditor::offer(Result<Choices> choices, Origin origin)
     if (!choices)
         return choices.error();
 
-    std::ranges::for_each(*choices, countSetIds);
-    const auto apply = [this, all = *choices](size_t chosen) {
-        const mapping::DropChoice &choice = all[chosen];
-        const bool splits = choice.kind == mapping::DropChoice::Kind::MessageForEachRow;
-        if (m_steps.setTable(tr("Map a field"), choice.table, choice.row,
-                             splits ? m_trees.inbound()->rowSplitter() : nullptr))
-            selectFieldsOfRow();
-    };
-    if (!mapping::mustAsk(*choices)) {
-        apply(0);
+    const mapping::DropChoice &first = choices->front();
+    const bool splits = first.kind == mapping::DropChoice::Kind::MessageForEachRow;
+    if (!first.overwrites && !first.mixesRepetitions && !splits) {
+        apply(*choices);
         return {};
     }
 
     QStringList texts;
     for (const mapping::DropChoice &choice : *choices)
         texts << choiceText(choice);
-    QString question = tr("Map the field like this?");
-    if (choices->front().overwrites)
-        question = tr("The target is already mapped. Overwrite it?");
-    else if (choices->size() > 1)
-        question = tr("This can repeat. Which one do you mean?");
-    QMenu *menu = ask(question, texts, origin, apply);
+    QMenu *menu = ask(first.overwrites ? tr("The target is already mapped. Overwrite it?")
+                                       : tr("Map the field like this?"),
+                      texts, origin, [this, all = *choices](size_t chosen) { write(all[chosen]); });
 
     // A drop may have missed its field, so Enter must not lose another mapping.
-    if (origin == Origin::Drag && choices->front().overwrites)
+    if (origin == Origin::Drag && first.overwrites)
         menu->setActiveAction(menu->actions().back());
     return {};
+}
+
+bool TableEditor::apply(const Choices &choices)
+{
+    QUndoStack *history = m_document.undoStack();
+    const int before = history->index();
+    if (!write(choices.front()))
+        return false;
+    if (!mapping::mustAsk(choices))
+        return true;
+
+    std::vector<MessageBar::Link> others;
+    if (choices.size() > 1) {
+        // Any other edit closes the bar.
+        const auto replace = [this, history, before, other = choices.back()] {
+            history->setIndex(before);
+            write(other);
+        };
+        others.push_back({tr("Instead: %1").arg(choiceText(choices.back())), replace});
+    }
+    m_steps.showReading(choiceText(choices.front()), others);
+    return true;
+}
+
+bool TableEditor::write(mapping::DropChoice choice)
+{
+    countSetIds(choice);
+    const bool splits = choice.kind == mapping::DropChoice::Kind::MessageForEachRow;
+    if (!m_steps.setTable(tr("Map a field"), choice.table, choice.row,
+                          splits ? m_trees.inbound()->rowSplitter() : nullptr))
+        return false;
+    selectFieldsOfRow();
+    return true;
 }
 
 QMenu *TableEditor::ask(const QString &question, const QStringList &texts, Origin origin,
