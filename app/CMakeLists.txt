@@ -41,6 +41,7 @@ millrace_add_module(millrace_commands AUTOMOC COLD
         cli/commands/names.cpp
         cli/commands/oie.cpp
         cli/commands/preview.cpp
+        cli/commands/preview_cases.cpp
         cli/commands/preview_options.cpp
         cli/commands/pruner.cpp
         cli/commands/publish.cpp

@@ -388,4 +388,24 @@
         </translation>
     </message>
 </context>
+<context>
+    <name>millrace::ui::CasesPane</name>
+    <message numerus="yes">
+        <source>%n case(s) would fail</source>
+        <translation>
+            <numerusform>%n case would fail</numerusform>
+            <numerusform>%n cases would fail</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::StepWithCases</name>
+    <message numerus="yes">
+        <source>%n case(s) would fail</source>
+        <translation>
+            <numerusform>%n case would fail</numerusform>
+            <numerusform>%n cases would fail</numerusform>
+        </translation>
+    </message>
+</context>
 </TS>

@@ -21,6 +21,7 @@ millrace_add_module(millrace_model
         errors/problem_groups.cpp
         errors/warning_levels.cpp
         errors/warning_state.cpp
+        errors/stack_frames.cpp
         message/earlier_runs.cpp
         message/kept_bytes_damage.cpp
         message/message.cpp

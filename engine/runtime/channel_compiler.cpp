@@ -146,9 +146,9 @@ ChannelCompiler::Output ChannelCompiler::compile(const ChannelConfig &config,
     services.globalScripts = code.globalScripts;
     // Deploying a channel is the decision to trust it.
     services.scriptLimits.access.limitScriptFiles(scriptFilesOfChannel(config));
-    Output output{
-        buildChannel(config, services, globalChannelMap),
-        std::make_shared<const SharedCode>(services.codeTemplates, services.globalScripts)};
+    Output output{buildChannel(config, services, globalChannelMap),
+                  std::make_shared<const SharedCode>(services.codeTemplates, services.globalScripts,
+                                                     &config.document)};
     for (ChannelProblem &problem : checkChannelConflicts(config, services.connectors, context))
         output.build.problems.push_back(std::move(problem));
     std::ranges::move(checkMissingSecrets(config, services.connectors),

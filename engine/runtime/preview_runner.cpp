@@ -131,9 +131,10 @@ ChannelPreview::Workspace PreviewRunner::workspaceFor(const PreviewSetup &setup,
 std::unique_ptr<ChannelPreview> PreviewRunner::open(const PreviewSetup &setup,
                                                     std::stop_token stop) const
 {
+    using enum PreviewRequest::Detail;
     return std::make_unique<ChannelPreview>(
         setup, workspaceFor(setup),
-        ChannelPreview::Observation{PreviewRequest::Detail::Results, nullptr}, stop);
+        ChannelPreview::Observation{setup.tracesValues ? Values : Results, nullptr}, stop);
 }
 
 PreviewSetup PreviewRunner::withSharedCode(PreviewSetup setup) const

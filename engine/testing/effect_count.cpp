@@ -1,9 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/testing/effect_count.h"
 
+#include "engine/authoring/samples/hl7_problems.h"
 #include "engine/channel/reprocessing/stored_content.h"
+#include "engine/datatype/text_encoding.h"
 #include "engine/model/message/run_record.h"
 #include "engine/testing/message_results.h"
+
+#include <QDate>
+#include <QRegularExpression>
 
 namespace millrace {
 
@@ -162,6 +167,49 @@ bool passesOnNewReply(const VersionResult &before, const VersionResult &after)
     });
 }
 
+// Outside HL7, only an ISO date tells its type.
+bool isMalformedValue(const QString &field, const QString &value)
+{
+    static const QRegularExpression isoDate(uR"(^"?(\d{4}-\d\d-\d\d)(T|"?$))"_s);
+    const QRegularExpressionMatch date = isoDate.match(value);
+    return authoring::isMalformedHl7Value(field, value)
+        || (date.hasMatch() && !QDate::fromString(date.captured(1), Qt::ISODate).isValid());
+}
+
+EffectKind kindOfContentChange(const TestDifference &difference)
+{
+    const QString was = difference.expected.value_or(QString());
+    const QString is = difference.actual.value_or(QString());
+    if (effectField(difference).isEmpty() || difference.field.endsWith(u')'))
+        return EffectKind::ContentChanges;
+    if (is.isEmpty())
+        return was.isEmpty() ? EffectKind::ContentChanges : EffectKind::BecomesEmpty;
+    const bool wasValid = was.isEmpty() || !isMalformedValue(difference.field, was);
+    return wasValid && isMalformedValue(difference.field, is) ? EffectKind::BecomesInvalid
+                                                              : EffectKind::ContentChanges;
+}
+
+// A replay starts from the stored text, so it cannot show what other bytes would become.
+bool isDecodedDifferently(const VersionResult &before, const VersionResult &after)
+{
+    const ConnectorMessage *source = connectorAt(before.message, sourceMetaDataId);
+    const PropertyTree &settings = before.channel.source.properties;
+    if (!source || !source->raw || settings == after.channel.source.properties
+        || std::ranges::none_of(source->raw->data, [](char byte) { return uchar(byte) > 127; }))
+        return false;
+
+    const auto charsetOf = [source](const ChannelConfig &channel) {
+        const std::optional<TextEncoding> encoding = TextEncoding::ofSource(
+            channel.source.properties);
+        const std::optional<Charset> charset = encoding ? encoding->charsetToRead(source->raw->data)
+                                                        : std::nullopt;
+        return charset ? charset->name() : QByteArray();
+    };
+    const QByteArray was = charsetOf(before.channel);
+    const QByteArray is = charsetOf(after.channel);
+    return !was.isEmpty() && !is.isEmpty() && was != is;
+}
+
 // What stays inside the channel, such as a variable, matters only if nothing else changes.
 void addValueEffects(const ChannelConfig &channel, const std::vector<TestDifference> &differences,
                      Effects &effects)
@@ -191,7 +239,7 @@ void addValueEffects(const ChannelConfig &channel, const std::vector<TestDiffere
         const MessageEffect other{EffectKind::OtherChange, part,
                                   isMessage ? effectField(difference) : QString()};
         if (isContent)
-            addEffect(effects, {EffectKind::ContentChanges, part, effectField(difference)});
+            addEffect(effects, {kindOfContentChange(difference), part, effectField(difference)});
         else if (isReply && !losesReply)
             addEffect(effects, {EffectKind::ReplyChanges, part, effectField(difference)});
         else
@@ -363,6 +411,8 @@ std::vector<MessageEffect> effectsOfEdit(const VersionResult &before, const Vers
         return effectsOfUncopied(uncopied);
 
     Effects effects = routeEffectsOf(before, after, evidence);
+    if (isDecodedDifferently(before, after))
+        effects.push_back({EffectKind::OtherEncoding, u"source/encoded"_s});
     const bool hasBothRuns = !before.message.connectorMessages.empty()
         && !after.message.connectorMessages.empty();
     const bool isReplyCertain = hasBothRuns && !evidence.isPostprocessorDoubtful

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/testing/history_aggregator.h"
 
+#include "engine/authoring/samples/case_runs.h"
 #include "engine/model/config/property_tree.h"
+#include "engine/model/errors/stack_frames.h"
 #include "engine/model/message/imported_message.h"
 #include "engine/model/message/run_record.h"
 #include "engine/model/testing/outside_call.h"
@@ -367,6 +369,7 @@ void HistoryAggregator::compare(const ReplayedMessage &stored, const ReplayedMes
         && !std::ranges::includes(failingConnectorsOf(message), failingConnectorsOf(rerun.message)))
         return addUnchecked(message.messageId, UncheckedMessages::Reason::NoReply, {});
 
+    noteStepFailures(message.messageId, rerun.message);
     m_hasImportedMessages = m_hasImportedMessages || isImported;
     m_report.succeeded += failingConnectorsOf(message).empty() ? 1 : 0;
     m_report.uncomparedWrites += !before && !rerun.notes.writes.isEmpty() ? 1 : 0;
@@ -617,6 +620,34 @@ void HistoryAggregator::noteRepeatedFailures(const Message &imported, const Mess
         if (same == all.end())
             same = all.insert(same, {row.metaDataId, location, 0, imported.messageId});
         ++same->count;
+    }
+}
+
+void HistoryAggregator::noteStepFailures(MessageId messageId, const Message &rerun)
+{
+    const auto note = [&all = m_report.stepFailures, messageId](const ScriptPosition &position) {
+        auto same = std::ranges::find(all, position, &StepFailure::position);
+        if (same == all.end())
+            same = all.insert(same, {position});
+        ++same->count;
+        same->example = std::max(same->example, messageId);
+    };
+
+    for (const ConnectorMessage &row : rerun.connectorMessages) {
+        SourceLocation location = row.errorLocations.value(ErrorKind::Processing);
+        // The error of a code template is that of the step which has called it.
+        const std::vector<StackFrame> frames = stackFrames(row.processingError, location.context);
+        if (location.kind == SourceLocation::Kind::CodeTemplate && !frames.empty())
+            location = frames.back().location;
+        if (location.line > 0)
+            note({row.metaDataId, location});
+
+        // A row that does not throw has no line, and is named by its target.
+        std::set<QString> targets;
+        for (const Diagnostic &failure : authoring::failuresOfRows(rerun, row.metaDataId))
+            targets.insert(failure.arguments.value(0));
+        for (const QString &target : targets)
+            note({row.metaDataId, {.name = target}});
     }
 }
 

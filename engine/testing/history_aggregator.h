@@ -145,6 +145,7 @@ private:
     void noteScriptsNotRun(const RunNotes &notes);
     void noteMissingKeys(const RunNotes &notes, const std::vector<MissingKey> &harmless);
     void noteRepeatedFailures(const Message &imported, const Message &rerun);
+    void noteStepFailures(MessageId messageId, const Message &rerun);
     RepeatedOieDifference &entryOf(const OieDifference &difference);
     void noteFormerDifferences(const RunNotes &notes);
     void noteChangedOutput(const ReplayedMessage &stored, const ReplayedMessage &unedited,

@@ -33,6 +33,13 @@ Result<SampleRun> runOneSample(ChannelRunner &runner, PreviewSetup setup, const 
     return run;
 }
 
+PreviewResult resultOfMessage(const SampleRun &run)
+{
+    PreviewResult result = run.message.trace;
+    result.outputs = {run.message.output};
+    return result;
+}
+
 SampleVerdict verdictOfRun(const ChannelConfig &channel, const SampleInput &sample,
                            const SampleRun &run)
 {
@@ -111,6 +118,8 @@ public:
                               .levels = run.deployment.trace.levels};
         if (!run.deployment.trace.problems.empty())
             outcome.problem = run.deployment.trace.problems.front();
+        if (m_setup.tracesValues)
+            outcome.run = resultOfMessage(run);
         if (!outcome.verdict.empty()
             && outcome.verdict.front().kind != SampleProblem::Kind::Filtered)
             outcome.quoted = contentsOfRun(sample, run);

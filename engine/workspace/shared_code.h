@@ -24,7 +24,10 @@ struct WorkspaceCode
 class SharedCode
 {
 public:
-    SharedCode(const std::vector<CodeTemplate> &templates, const ChannelScripts &globalScripts);
+    /// If `channel`, the document of a channel, is given, changesTo() leaves out each template that
+    /// has only functions which it cannot call.
+    SharedCode(const std::vector<CodeTemplate> &templates, const ChannelScripts &globalScripts,
+               const PropertyTree *channel = nullptr);
 
     /// Returns the sorted names of the parts that were added, changed or removed in `newer`, such
     /// as "Dates / toIso" or "Global preprocessor". Renaming is not a change.
@@ -37,7 +40,10 @@ private:
         QByteArray code;
         std::set<CodeContext> contexts;
     };
+    std::set<QString> idsOfUsedParts(const QByteArray &channelText) const;
+
     std::map<QString, Part> m_parts; ///< By template ID or script name.
+    std::optional<QByteArray> m_channelText; ///< All values of the channel's document.
 };
 
 /// Returns what identifies a template among WorkspaceRepository::unreviewedCode(). It depends only

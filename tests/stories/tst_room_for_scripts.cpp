@@ -316,9 +316,8 @@ private Q_SLOTS:
         QCOMPARE(sampleName(), u"A01, admission"_s);
         m_person->keepScreen("room-5-imported");
         QVERIFY(!m_person->window()->previews().session(m_channel).lastRun());
-        QVERIFY(m_person->click("previewSample") && m_person->click("sampleVariations"));
+        QVERIFY(m_person->click("previewSample"));
         VERIFY_CONTAINS(m_person->rows("sampleTable"), u"|Not run|"_s);
-        VERIFY_CONTAINS(m_person->rows("sampleTable"), u"0 of 0 tried"_s);
     }
 };
 

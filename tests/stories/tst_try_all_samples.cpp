@@ -176,9 +176,8 @@ private Q_SLOTS:
                   + "\nmsg['PID']['PID.2']['PID.2.1'] = "
                     "msg['PID']['PID.3']['PID.3.1'].toString().replace(/\\n/g, '');");
         QCOMPARE(summary(), u"2 of 3 would fail"_s); // The second has XML in PID-2.
-        QVERIFY(m_user->click("sampleStatus") && m_user->click("sampleVariations"));
+        QVERIFY(m_user->click("sampleStatus"));
         VERIFY_CONTAINS(m_user->rows("sampleTable"), u"line 2: No visit for Novisit"_s);
-        VERIFY_CONTAINS(m_user->rows("sampleTable"), u"PID-3 repeats|Variation|"_s);
         m_user->window()->registry()->run(u"view.mask"_s);
         QVERIFY(!m_user->rows("sampleTable").contains(u"Novisit"));
         m_user->window()->registry()->run(u"view.mask"_s);
@@ -222,7 +221,7 @@ private Q_SLOTS:
         session().setAllowed(SideEffect::Files);
         session().samples().invalidate();
         session().run();
-        QVERIFY(m_user->click("previewSample") && m_user->click("sampleVariations"));
+        QVERIFY(m_user->click("previewSample"));
         QVERIFY(waitForIdle() && !m_user->find("sampleStatus"));
         QCOMPARE(std::ranges::count_if(session().samples().entries(),
                                        [](const SampleEntry &each) {
@@ -252,10 +251,13 @@ private Q_SLOTS:
         QVERIFY(!isDeployed());
         QVERIFY(deployAnyway());
 
-        // Neither a failure that is already deployed nor that of a variation asks.
+        // Neither a failure that is already deployed nor that of a case asks.
         setScript(needsVisit + "\nif (msg['NK1'].length() == 0) throw 'No kin';");
-        QVERIFY(m_user->click("previewSample") && m_user->click("sampleVariations"));
-        QVERIFY(chooseRow(u"no NK1"_s));
+        m_user->window()->navigateTo(
+            {PageId::Steps, m_channel, StepPlace{0, StepPart::Transformer, u"0"_s}});
+        QVERIFY(m_user->find("caseTable") || m_user->click("stepsShowCases"));
+        auto *cases = m_user->see<QTreeWidget>("caseTable");
+        QVERIFY(m_user->clickItem(cases, SimulatedUser::row(cases, u"No NK1"_s)));
         VERIFY_CONTAINS(m_user->status(), u"No kin"_s);
         QCOMPARE(deploy(), QString());
         QVERIFY(isDeployed());
@@ -320,7 +322,7 @@ private Q_SLOTS:
         QVERIFY(waitForIdle() && !m_user->find("reviewCount"));
 
         setScript("var unused;\n" + ifNamed("Two", "msg['PID']['PID.8']['PID.8.1'] = 'F'"));
-        QCOMPARE(count(), u"PID-8 would change in 1 of 3"_s);
+        QCOMPARE(count(), u"PID-8 would change in 1 of 3 · PID-8: M → F"_s);
         QVERIFY(m_user->click("reviewCount"));
         VERIFY_CONTAINS(review(), u"Source › Transformer › Visit"_s);
         VERIFY_CONTAINS(review(), u"PID-8 Administrative Sex would change|1\n2   Two, Robin"_s);
@@ -384,8 +386,21 @@ private Q_SLOTS:
         m_user->window()->navigateTo({PageId::Steps, m_channel, StepPlace()});
         countAfter("description", "New");
         setScript(ifNamed("Miller", "msg['PID']['PID.8']['PID.8.1'] = 'F'")
-                  + "msg['PID']['PID.7']['PID.7.1'] = '19440011';");
-        QCOMPARE(count(), u"PID-7 and PID-8 would change in 3 of 3"_s);
+                  + "msg['PID']['PID.7']['PID.7.1'] = '19440212';");
+        QCOMPARE(count(), u"PID-7 and PID-8 would change in 3 of 3 · PID-7: 19440211 → 19440212"_s);
+
+        const QByteArray swapsDayAndMonth = "msg['PID']['PID.7']['PID.7.1'] = '19441502';";
+        setScript(swapsDayAndMonth + "msg['PID']['PID.8']['PID.8.1'] = 'F';");
+        QCOMPARE(count(), u"PID-7 would become invalid in 3 of 3 · PID-7: 19440211 → 19441502"_s);
+        setScript(swapsDayAndMonth + "msg['PID']['PID.3']['PID.3.1'] = '';");
+        QCOMPARE(count(),
+                 u"PID-3.1 would become empty in 3 of 3, PID-7 would become invalid · "
+                 "PID-3.1: 4711 → empty"_s);
+        m_user->window()->registry()->run(u"view.mask"_s);
+        QVERIFY(!count().contains(u"4711"));
+        m_user->window()->registry()->run(u"view.mask"_s);
+        QCOMPARE(countAfter("sourceConnector/properties/charsetEncoding", "ISO-8859-1"),
+                 u"1 of 3 messages would be decoded differently"_s);
 
         countAfter(settings + "outputPattern", "new.hl7");
         QCOMPARE(deploy(), QString());
@@ -477,7 +492,7 @@ private Q_SLOTS:
         receive(admission("Large") + "NTE|1||" + QByteArray(2'000'000, 'x') + '\r');
         receive(admission("Small"));
         setScript("msg['PID']['PID.8']['PID.8.1'] = 'F';");
-        QCOMPARE(count(), u"PID-8 would change in 1 of 2, 1 not checked"_s);
+        QCOMPARE(count(), u"PID-8 would change in 1 of 2, 1 not checked · PID-8: M → F"_s);
         QVERIFY(m_user->click("reviewCount"));
         VERIFY_CONTAINS(review(), u"Not checked: too large|1"_s);
         QVERIFY(m_user->click("reviewCheckAll"));

@@ -156,6 +156,25 @@ def generates_statements(box, db):
     expect(db.sql("SELECT id FROM copied ORDER BY id"), ["1", "2", "3"])
 
 
+def fetches_sample_rows(box, db):
+    db.fill(12)
+    data = "--data-dir", box.data
+
+    def fetch(select):
+        file = box.channel("c", db.reader(select, **MARK_EACH), db.writer(""))
+        output(box.options.millrace, "import", "--replace", file, *data)
+        action = "connector-action", "--channel", "c", "--connector", "0", "fetch-sample-rows"
+        done = subprocess.run([box.options.millrace, *action, *data], capture_output=True)
+        return (done.stdout + done.stderr).decode()
+
+    said = fetch("SELECT * FROM t WHERE done = 0 ORDER BY id")
+    assert said.count("<done>0</done>") == 10 and "<id>10</id>" in said, said
+    assert "no rows" in fetch("SELECT id FROM t WHERE done = 1")
+    for change in "UPDATE t SET done = 1 RETURNING id", "SELECT 1; DELETE FROM t":
+        assert "changes nothing" in fetch(change), change
+    expect(db.sql("SELECT COUNT(*) FROM t WHERE done = 0"), ["12"])
+
+
 def serves_scripts(box, db):
     db.fill(2)
     connect = f"var db = DatabaseConnectionFactory.createDatabaseConnection('', '{db.url}', 'lab', '{PASSWORD}');"
@@ -341,6 +360,7 @@ def register(start, *extra):
         keeps_values,
         gives_up_only_refused_values,
         generates_statements,
+        fetches_sample_rows,
         serves_scripts,
         loses_no_row_when_killed,
         streams_a_large_result,

@@ -66,6 +66,8 @@ QString actionOutcomeText(const ActionOutcome &outcome)
             value += writeProperties(child);
         lines << u"%1: %2"_s.arg(QString::fromUtf8(change.key), QString::fromUtf8(value));
     }
+    for (const QByteArray &sample : outcome.samples)
+        lines << QString::fromUtf8(sample).trimmed();
     return lines.join(u'\n').trimmed();
 }
 

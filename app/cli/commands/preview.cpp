@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/commands/commands.h"
 #include "app/cli/commands/folder_workspace.h"
+#include "app/cli/commands/preview_cases.h"
 #include "app/cli/commands/preview_options.h"
 #include "app/cli/message_json.h"
 #include "app/cli/output/console.h"
@@ -210,70 +211,6 @@ void printPreviewText(const QString &title, const Message &message)
     }
 }
 
-void printVariationProblem(const CommandLine &line, const QString &file, const QString &variation,
-                           const ChannelConfig &channel, const SampleProblem &problem)
-{
-    const QString where = placeOfProblem(channel, problem.position);
-    const QString severity = problem.isFailure() ? u"error"_s : u"warning"_s;
-
-    if (printsText(line)) {
-        printText(escapedForTerminal(u"%1, %2: %3: %4: %5"_s.arg(file, variation, severity, where,
-                                                                 problemTextWithCode(problem))));
-        return;
-    }
-    printJsonLine(QJsonObject{{u"file"_s, file},
-                              {u"variation"_s, variation},
-                              {u"severity"_s, severity},
-                              {u"where"_s, where},
-                              {u"code"_s, QString::fromUtf8(problem.code)},
-                              {u"problem"_s, problem.text}});
-}
-
-Result<ExitCode> previewVariations(const CommandLine &line, TestService &service,
-                                   const PreviewRequest &request)
-{
-    const ChannelConfig &channel = request.setup.channel;
-    for (qsizetype i = 0; i < line.files.size(); ++i) {
-        const QString &file = line.files[i];
-        const RawMessage &input = request.inputs[size_t(i)];
-        const std::vector<authoring::Hl7Variation> variations = authoring::hl7Variations(
-            input.content);
-        if (variations.empty())
-            return failed(
-                Error{ErrorCode::Invalid, u"%1 has no HL7 v2 fields to vary"_s.arg(file)});
-
-        const SampleInput unchanged{SampleInput::Kind::Message, {}, input};
-        ASSIGN_OR_RETURN(std::vector<SampleOutcome> outcomes,
-                         service.runSamples({request.setup, {unchanged}}).result());
-        const SampleOutcome original = outcomes.front();
-        if (original.problem) {
-            printError(original.problem->sentence());
-            return ExitCode::NotDeployed;
-        }
-        for (const SampleProblem &problem : original.verdict)
-            printError(u"%1, unchanged: %2"_s.arg(file, problem.text));
-
-        authoring::VariationAggregator aggregator(original.verdict, original.levels);
-        const auto perRequest = size_t(1 + SampleRequest::advisedBytes / input.content.size());
-        for (size_t done = 0; done < variations.size();) {
-            SampleRequest varied{request.setup};
-            for (size_t at = done; at < std::min(done + perRequest, variations.size()); ++at)
-                varied.samples.emplace_back(unchanged).message.content = variations[at].appliedTo(
-                    input.content);
-            ASSIGN_OR_RETURN(outcomes, service.runSamples(varied).result());
-
-            for (const SampleOutcome &outcome : outcomes) {
-                const authoring::Hl7Variation &variation = variations[done++];
-                for (const SampleProblem &problem : aggregator.add(variation, outcome.verdict))
-                    printVariationProblem(line, file, authoring::traitText(variation.change),
-                                          channel, problem);
-            }
-        }
-        printError(u"Variations of %1: %2"_s.arg(file, aggregator.summary()));
-    }
-    return ExitCode::Done;
-}
-
 Result<ExitCode> preview(const CommandLine &line, EngineAccess &engine)
 {
     Result<PreviewRequest> request = readPreviewOptions(line);
@@ -286,7 +223,7 @@ Result<ExitCode> preview(const CommandLine &line, EngineAccess &engine)
         return misused(noChannelToPreview());
     RETURN_IF_ERROR(completeRequest(line, workspace, *request));
     if (line.has(u"--variations"_s))
-        return previewVariations(line, workspace.services.tests, *request);
+        return printStepCases(line, workspace.services.tests, *request);
 
     const Result<PreviewResult> result = workspace.services.preview.preview(*request).result();
     if (!result)
@@ -343,7 +280,7 @@ void addPreviewCommands(CommandList &list)
         .option("--timeout", "SECONDS", "The time limit of each script (default: 2)")
         .flag("--values", "Print the values of each line to standard error")
         .flag("--include-credentials", "Do not mask headers such as Authorization")
-        .flag("--variations", "Vary each HL7 v2 message, and print only the new problems")
+        .flag("--variations", "Print what each rule and step does with other values")
         .exclusive("--variations", "--allow")
         .exclusive("--variations", "--record-calls")
         .exclusive("--variations", "--values")

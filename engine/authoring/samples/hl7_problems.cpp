@@ -133,6 +133,27 @@ Diagnostics problemsOfHl7(const QByteArray &message)
 
 } // namespace
 
+bool isMalformedHl7Value(const QString &name, const QString &value)
+{
+    static const QRegularExpression field(
+        uR"(^([A-Z][A-Z0-9]{2})(?:\[[^\]]*\])?-(\d+)(?:\[[^\]]*\])?(?:\.(\d+))?(?:\.(\d+))?$)"_s);
+    const QRegularExpressionMatch match = field.match(name);
+    if (!match.hasMatch() || value == u"\"\"")
+        return false;
+
+    // As in malformedValues(), a first part also has the type of what it is in.
+    const auto complainsAt = [&](int component, int subcomponent) {
+        const Hl7Element element = Hl7Names().element(match.captured(1), match.captured(2).toInt(),
+                                                      component, subcomponent);
+        return complaintAboutValue(element.dataType, value).has_value();
+    };
+    const int component = std::max(1, match.captured(3).toInt());
+    const int subcomponent = std::max(1, match.captured(4).toInt());
+    return complainsAt(component, subcomponent)
+        || (subcomponent == 1
+            && (complainsAt(component, 0) || (component == 1 && complainsAt(0, 0))));
+}
+
 Diagnostics hl7OutputProblems(const TransformerConfig &transformer, const ConnectorMessage &message)
 {
     if (!message.encoded || transformer.outbound.name != u"HL7V2")

@@ -13,4 +13,8 @@ namespace millrace::authoring {
 Diagnostics hl7OutputProblems(const TransformerConfig &transformer,
                               const ConnectorMessage &message);
 
+/// Returns whether `value` is a malformed date, time or number for the HL7 field with a `name` such
+/// as "PID-7" or "OBX[2]-14.1". It is false for any other name. Thread-safe.
+bool isMalformedHl7Value(const QString &name, const QString &value);
+
 } // namespace millrace::authoring

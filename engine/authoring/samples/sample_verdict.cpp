@@ -323,68 +323,16 @@ SampleVerdict testVerdict(const TestOutcome &outcome, SampleVerdict verdict)
     return {{Kind::Difference, {}, text}};
 }
 
-VariationAggregator::VariationAggregator(const SampleVerdict &original, DiagnosticLevels levels)
-    : m_levels(std::move(levels))
+SampleVerdict newProblems(const SampleVerdict &original, const SampleVerdict &verdict)
 {
-    for (const SampleProblem &problem : original) {
-        m_original.insert(causeKey(problem));
-        m_skipsDestination |= problem.kind == SampleProblem::Kind::Filtered
-            && problem.position.connector != sourceMetaDataId;
-    }
-}
-
-SampleVerdict VariationAggregator::add(const Hl7Variation &variation, const SampleVerdict &verdict)
-{
-    using Kind = SampleProblem::Kind;
-    SampleVerdict unreported;
-    bool hasNewProblem = false;
-    bool hasEndedEarly = false;
-    for (SampleProblem problem : verdict) {
-        const QString key = causeKey(problem);
-        const bool isRejected = problem.kind == Kind::Filtered
-            && problem.position.connector == sourceMetaDataId;
-        hasEndedEarly |= problem.kind == Kind::Blocked || problem.kind == Kind::Error || isRejected;
-        if (problem.kind == Kind::Blocked)
+    SampleVerdict found;
+    for (const SampleProblem &problem : verdict) {
+        if (problem.kind == SampleProblem::Kind::Blocked)
             break;
-        if (m_original.contains(key))
-            continue;
-
-        // A filter may well reject a message that lacks something. But this one has all that the
-        // accepted one had, so the rule has probably compared a list with a text.
-        const Diagnostic rejection = diagnostic("repetition-filtered"_code);
-        if (problem.kind == Kind::Filtered && variation.change.kind == SampleTrait::Kind::Repeats
-            && m_levels.levelOf(rejection) != DiagnosticLevel::Off) {
-            problem.kind = Kind::Warning;
-            problem.text = rejection.text();
-            problem.code = rejection.code;
-        }
-        if (!problem.isFailure() && !problem.isWarning())
-            continue;
-
-        hasNewProblem = true;
-        if (!m_reported.contains(key))
-            unreported.push_back(problem);
-        m_reported.insert(key);
+        if (!std::ranges::contains(original, causeKey(problem), causeKey))
+            found.push_back(problem);
     }
-
-    ++m_count;
-    if (!hasNewProblem)
-        ++(hasEndedEarly ? m_unchecked : m_fine);
-    return unreported;
-}
-
-QString VariationAggregator::summary() const
-{
-    QStringList parts{
-        SampleVerdicts::tr("%1 of %2 ran without a new problem").arg(m_fine).arg(m_count)};
-    if (m_unchecked > 0)
-        parts << SampleVerdicts::tr("%1 stopped early: at the source's filter, at a blocked call "
-                                    "or at an error that the sample had before")
-                     .arg(m_unchecked);
-    if (m_skipsDestination)
-        parts << SampleVerdicts::tr(
-            "a destination filters the sample, so try its steps with another");
-    return parts.join(u"; "_s);
+    return found;
 }
 
 } // namespace millrace::authoring

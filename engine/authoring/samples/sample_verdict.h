@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "engine/authoring/samples/hl7_variations.h"
 #include "engine/model/testing/sample_run.h"
-
-#include <QSet>
 
 namespace millrace::authoring {
 
@@ -25,26 +22,8 @@ SampleVerdict testVerdict(const TestOutcome &outcome, SampleVerdict verdict);
 Diagnostics outputProblemsIn(const PreviewResult &result, const ConnectorConfig &connector,
                              const ConnectorMessage &message);
 
-/// Follows the variations of one sample, and tells which have a problem that is new. Reentrant.
-class VariationAggregator
-{
-public:
-    /// `original` is the verdict on the sample itself.
-    explicit VariationAggregator(const SampleVerdict &original = {}, DiagnosticLevels levels = {});
-
-    /// Counts a variation, and returns its problems whose cause has not occurred yet.
-    SampleVerdict add(const Hl7Variation &variation, const SampleVerdict &verdict);
-    /// Returns text such as "12 of 14 ran without a new problem".
-    QString summary() const;
-
-private:
-    DiagnosticLevels m_levels;
-    QSet<QString> m_original;
-    QSet<QString> m_reported;
-    int m_count = 0;
-    int m_fine = 0;
-    int m_unchecked = 0;
-    bool m_skipsDestination = false;
-};
+/// Returns the failures and warnings of `verdict` whose cause `original` lacks, up to a blocked
+/// call, and where the message is filtered only now. Thread-safe.
+SampleVerdict newProblems(const SampleVerdict &original, const SampleVerdict &verdict);
 
 } // namespace millrace::authoring

@@ -9,6 +9,7 @@ millrace_add_module(millrace_connector_database
         database_reader.cpp
         database_settings.cpp
         database_writer.cpp
+        fetched_rows.cpp
         row_formatter.cpp
         row_source.cpp
         row_spool.cpp

@@ -4,6 +4,7 @@
 #include "engine/base/jvm/java_installation.h"
 #include "engine/base/literals.h"
 #include "engine/connectors/database/database_connection.h"
+#include "engine/connectors/database/fetched_rows.h"
 #include "engine/connectors/database/statement_generator.h"
 #include "engine/connectors/shared_properties.h"
 #include "engine/connectors/tls_properties.h"
@@ -72,16 +73,9 @@ Result<ActionOutcome> insertUrlTemplate(const ActionRequest &request)
     return Error{ErrorCode::Invalid, u"Select one of the listed drivers first."_s};
 }
 
-// Connects for an action, which must not create a SQLite file, and lists the columns.
 Result<ScriptDatabase::Rows> readCatalog(const ActionRequest &request)
 {
-    ASSIGN_OR_RETURN(
-        const QString local,
-        withLocalJdbcPaths(request.properties.trimmed("url"), request.context.limits().pathMap()));
-    const Result<JdbcUrl> url = JdbcUrl::parse(local, {});
-    if (url && url->driver == JdbcUrl::Driver::Sqlite && url->database != ":memory:"_L1
-        && !QFileInfo::exists(url->database))
-        return Error{ErrorCode::NotFound, u"The file %1 does not exist."_s.arg(url->database)};
+    RETURN_IF_ERROR(checkDatabaseExists(request));
     DatabaseConnection connection(request.context);
     ASSIGN_OR_RETURN(ScriptDatabase *const database,
                      connection.open(request.properties, request.stop));
@@ -213,6 +207,14 @@ void addDatabaseFeatures(ConnectorType &type)
     if (type.mode == ConnectorMode::Source) {
         type.addAction({"generate-select", SpecText::tr("Generate SELECT"), help, "select"},
                        generatorOf(StatementKind::Select, "select"));
+        type.addAction({.id = "fetch-sample-rows",
+                        .label = SpecText::tr("Fetch sample rows"),
+                        .help = SpecText::tr("Runs the query without changing anything, and adds "
+                                             "its first ten rows to the samples."),
+                        .afterKey = "select",
+                        .shownWhenKey = "useScript",
+                        .shownWhenValues = {"false"}},
+                       fetchSampleRows);
     } else {
         type.addAction({"generate-insert", SpecText::tr("Generate INSERT"), help, "query"},
                        generatorOf(StatementKind::Insert, "query"));
@@ -268,6 +270,18 @@ Result<void> checkDatabaseSettings(const ConnectorContext &context)
         return Error{ErrorCode::Unsupported, message};
     }
     return Error{ErrorCode::Invalid, message};
+}
+
+Result<void> checkDatabaseExists(const ActionRequest &request)
+{
+    ASSIGN_OR_RETURN(
+        const QString local,
+        withLocalJdbcPaths(request.properties.trimmed("url"), request.context.limits().pathMap()));
+    const Result<JdbcUrl> url = JdbcUrl::parse(local, {});
+    if (url && url->driver == JdbcUrl::Driver::Sqlite && url->database != ":memory:"_L1
+        && !QFileInfo::exists(url->database))
+        return Error{ErrorCode::NotFound, u"The file %1 does not exist."_s.arg(url->database)};
+    return {};
 }
 
 QString databaseSummary(const PropertyTree &properties)

@@ -12,6 +12,9 @@ namespace millrace {
 std::vector<PropertySpec> databaseConnectionSpecs(PropertyUse use);
 /// Returns the spec of `<useScript>`.
 PropertySpec useScriptSpec();
+/// Fails with NotFound if an action would create a SQLite file by connecting.
+Result<void> checkDatabaseExists(const ActionRequest &request);
+
 /// Adds the icon, summary, resources, actions and TLS settings to an otherwise complete descriptor.
 void addDatabaseFeatures(ConnectorType &type);
 /// Checks the shared settings, for a factory. Fails with Invalid, naming the property.

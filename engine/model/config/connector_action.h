@@ -77,6 +77,7 @@ struct ActionOutcome
     QString message = {}; ///< Such as "Connected to lab.test:6660."
     std::vector<SettingChange> changes = {}; ///< For the client to apply.
     std::optional<ActionQuestion> question = {}; ///< If set, the other members are unused.
+    QByteArrayList samples = {}; ///< Messages that the source would receive, for the preview.
 };
 
 } // namespace millrace

@@ -385,7 +385,7 @@ std::vector<DiagnosticType> sampleWarningRows()
         {.code = "repetition-filtered",
          .category = DiagnosticCategory::Sample,
          .meaning = "A filter accepts a sample, but rejects the "
-                    "[variation](preview.md#trying-variations) in which something repeats.",
+                    "[case](preview.md#cases) in which something repeats.",
          .remedy = "Choose one repetition with `[0]`.",
          .texts = {{"", "The repetition makes the filter reject the message"}}},
     };

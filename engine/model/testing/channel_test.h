@@ -178,6 +178,15 @@ struct RepeatedFailure
     MessageId example = 0;
 };
 
+/// The replayed messages that would fail at the same line of a rule or step, whether or not they
+/// have failed before.
+struct StepFailure
+{
+    ScriptPosition position = {};
+    qint64 count = 0;
+    MessageId example = 0; ///< The newest of them.
+};
+
 /// The replayed messages that have met the same difference from OIE.
 struct RepeatedOieDifference
 {
@@ -235,6 +244,7 @@ struct HistoryCheckReport
     /// By destination, all messages for which it would get something else. A message that was
     /// resent there is represented by its copy.
     std::map<MetaDataId, std::vector<MessageId>> outputChanged = {};
+    std::vector<StepFailure> stepFailures = {};
 };
 
 } // namespace millrace

@@ -19,6 +19,9 @@ QString wordsFor(MessageEffect::Kind kind)
     case DestinationGone: return EffectText::tr("would no longer be sent");
     case NoLongerFiltered: return EffectText::tr("would no longer be filtered");
     case TestDiffers: return {}; // A test is not one of the messages.
+    case BecomesEmpty: return EffectText::tr("would lose a value");
+    case BecomesInvalid: return EffectText::tr("would get an invalid value");
+    case OtherEncoding: return EffectText::tr("would be decoded differently");
     case Repaired: return EffectText::tr("would now pass");
     case DestinationAdded: return EffectText::tr("would go to a new destination");
     case ContentChanges:
@@ -123,6 +126,13 @@ QString effectTitle(const MessageEffect &effect)
                         : EffectText::tr("A test expects a different result");
     case DestinationGone:
         return EffectText::tr("Would no longer be sent to %1, which is disabled or deleted");
+    case BecomesEmpty:
+        return hasField ? EffectText::tr("%1: %2 would become empty")
+                        : EffectText::tr("%1: a value would become empty");
+    case BecomesInvalid:
+        return hasField ? EffectText::tr("%1: %2 would become invalid")
+                        : EffectText::tr("%1: a value would become invalid");
+    case OtherEncoding: return EffectText::tr("Not ASCII, so it would be decoded differently");
     case Repaired: return EffectText::tr("Would now pass at %1");
     case DestinationAdded: return EffectText::tr("Would now go to %1");
     case ContentChanges:

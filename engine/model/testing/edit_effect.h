@@ -33,6 +33,9 @@ struct MessageEffect
         NoLongerFiltered,
         TestDiffers, ///< A saved test expects another result.
         DestinationGone, ///< It was disabled or removed.
+        BecomesEmpty, ///< A field that a destination got with a value is now empty or missing.
+        BecomesInvalid, ///< Likewise, it no longer has a value that its type allows.
+        OtherEncoding, ///< The message is not ASCII, and the source would decode it in another way.
         Repaired, ///< It would no longer fail. The stored message is still failed.
         DestinationAdded, ///< It was enabled or added.
         ContentChanges,

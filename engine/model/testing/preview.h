@@ -96,6 +96,9 @@ struct PreviewSetup
     bool tracksStatements = false; ///< Whether it notes which statements are reached.
     /// Whether `channel` is from a file, and so unreviewed whatever its ID is.
     bool isFromFile = false;
+    /// Whether TestService::runSamples() follows the scripts as for PreviewRequest::Detail::Values,
+    /// and sets SampleOutcome::run.
+    bool tracesValues = false;
 };
 
 /// A statement of a script, including those that it contains.

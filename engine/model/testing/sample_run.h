@@ -72,6 +72,7 @@ struct SampleOutcome
     std::optional<ChannelProblem> problem = {}; ///< What kept the channel from running.
     Message quoted = {}; ///< The contents that `verdict` may quote, for masking it.
     DiagnosticLevels levels = {};
+    PreviewResult run = {}; ///< Of this sample alone. Empty without PreviewSetup::tracesValues.
 };
 
 } // namespace millrace

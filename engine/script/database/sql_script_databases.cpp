@@ -193,7 +193,7 @@ private:
         for (const Value &parameter : parameters)
             values << toVariant(parameter);
         const Result<int> count = std::invoke(method, *m_database, statement, values, receiver);
-        if (count && m_requiresCommit && m_database->isInTransaction())
+        if (count && m_requiresCommit && m_commit == Commit::Each && m_database->isInTransaction())
             return Error{ErrorCode::Invalid, u"The statement does not commit its transaction"_s};
         return count;
     }

@@ -329,8 +329,8 @@ ENUM(UncheckedMessages::Reason, NoContent, Attachments, Unfinished, Damaged, Blo
      NoReply, SkippedWrite, TooLarge, TooSlow);
 ENUM(HistoryCheckRequest::Extent, All, Affordable);
 ENUM(MessageEffect::Kind, Failing, NoReply, NoLongerSent, NoLongerFiltered, TestDiffers,
-     DestinationGone, Repaired, DestinationAdded, ContentChanges, ReplyChanges, OtherChange,
-     NotReproduced, PartlyChecked, Same);
+     DestinationGone, BecomesEmpty, BecomesInvalid, OtherEncoding, Repaired, DestinationAdded,
+     ContentChanges, ReplyChanges, OtherChange, NotReproduced, PartlyChecked, Same);
 ENUM(ExistingFile, Keep, Replace);
 ENUM(ExportRequest::Format, Millrace, Oie);
 ENUM(ExportRequest::PatientData, Kept, Deidentified);
@@ -393,7 +393,7 @@ STRUCT(WorkspaceNames, as4Profiles, documentTypes, certificates, privateKeys, as
 STRUCT(SettingChange, key, text, children);
 STRUCT(ActionOption, value, label, children);
 STRUCT(ActionQuestion, kind, text, options, detail);
-STRUCT(ActionOutcome, message, changes, question);
+STRUCT(ActionOutcome, message, changes, question, samples);
 STRUCT(ActionCall, connector, action, answers);
 STRUCT(HeldChange, part, name, current, proposed);
 STRUCT(ImportOutcome, channels, alerts, groups, tags, libraries, resources, configurationEntries,
@@ -598,7 +598,7 @@ STRUCT(PreviewResult, problems, outputs, errors, blocked, log, lines, elements, 
 STRUCT(SimulatedReply, kind, text);
 STRUCT(PreviewSetup, channel, libraries, globalScripts, replies, allowed, maps, timeout, recorded,
        calls, savedCalls, clock, globalMap, globalChannelMap, timeZone, tracksStatements,
-       isFromFile);
+       isFromFile, tracesValues);
 STRUCT(PreviewRequest, setup, inputs, detail);
 STRUCT(DebugFrame, function, position, variables);
 STRUCT(DebugState, session, stack, result);
@@ -620,18 +620,19 @@ STRUCT(MessageEffect, kind, part, field);
 STRUCT(ReviewedMessage, effects, id, name, type, differences, before, after, test);
 STRUCT(EffectGroup, effect, count, worstCount);
 STRUCT(EditEffect, total, groups, messages);
+STRUCT(StepFailure, position, count, example);
 STRUCT(RepeatedFailure, connector, location, count, example);
 STRUCT(RepeatedOieDifference, difference, messages, matters);
 STRUCT(UncheckedEdit, place, reason);
 STRUCT(HistoryCheckReport, obstacle, checked, changed, statusesOnly, differences, unchecked,
        recording, failures, oieDifferences, effect, repaired, newlyFailing, otherOutput,
        notReproduced, succeeded, uncomparedFailures, uncomparedWrites, uncheckedEdits, missingKeys,
-       scriptsNotRun, outputChanged);
+       scriptsNotRun, outputChanged, stepFailures);
 STRUCT(HistoryCheckRequest, setup, count, ignored, extent);
 STRUCT(SampleProblem, kind, position, text, cause, code);
 STRUCT(SampleInput, kind, test, message, replies);
 STRUCT(SampleRequest, setup, samples, baseline);
-STRUCT(SampleOutcome, verdict, newFailure, effect, test, problem, quoted, levels);
+STRUCT(SampleOutcome, verdict, newFailure, effect, test, problem, quoted, levels, run);
 STRUCT(TestMessage, summary, head, content, bytes);
 STRUCT(TestExchange, number, time, peer, message, reply, isFinished, isNegative, problem,
        milliseconds, repliedCount, negativeCount);

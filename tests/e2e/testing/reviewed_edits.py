@@ -142,7 +142,7 @@ def predicted_changes(effects, before):
             changes.add((party, "gained"))
         elif kind == "ReplyChanges":
             changes.add((0, "changed"))
-        elif kind == "ContentChanges":
+        elif kind in ("ContentChanges", "BecomesEmpty", "BecomesInvalid"):
             changes.add((party, effect["field"].split(".")[0]))
     return changes
 

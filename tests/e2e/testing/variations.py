@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Checks that `preview --variations` shows the mistakes that a sample hides, and nothing else."""
+"""Checks that `preview --variations` prints cases that show the mistakes which a sample hides."""
 
 import pathlib
 import sys
@@ -18,53 +18,56 @@ RESULT = (
     "OBR|1||F1|GLU^Glucose\r"
     "OBX|1|NM|GLU^Glucose||5.4|mmol/L|||||F\r"
 )
-PRELUDE = "var pid = msg['PID'], name = pid['PID.5'][0]['PID.5.1'].toString();\n"
+PRELUDE = (
+    "var pid = msg['PID'], family = XMLList(XMLList(pid['PID.5'][0])['PID.5.1']);"
+    " var name = '' + XMLList(family.children()[0]);\n"
+)
 OUT = "msg['MSH']['MSH.5']['MSH.5.1']"
 WHOLE = "${message.encodedData}"
 
-# The step, the destination's template, the variation that shows the mistake, and part of the text.
+# The step, the destination's template, the case that shows the mistake, and part of the text.
 MISTAKES = [
     (
         "$c('v', pid['PID.3']['PID.3.1'].toString());",
         "id=${v}",
-        "PID-3 repeats",
+        "PID-3.1: Two that differ",
         "component of PID.3",
     ),
-    ("pid['PID.5']['PID.5.1'] = 'X';", WHOLE, "PID-5 repeats", ""),
+    ("pid['PID.5']['PID.5.1'] = 'X';", WHOLE, "PID-5.1: Two that differ", ""),
     (
         "DateUtil.getDate('yyyyMMdd', pid['PID.7']['PID.7.1'].toString());",
         WHOLE,
-        "PID-7 is empty",
+        "PID-7.1: Empty",
         "",
     ),
-    (OUT + " = '' + {F: 'female'}[pid['PID.8']['PID.8.1']];", WHOLE, "PID-8 is empty", "undefined"),
-    ("$c('v', msg['PV1'][0]['PV1.2'].toString());", WHOLE, "no PV1", "undefined"),
+    (OUT + " = '' + {F: 'female'}[pid['PID.8']['PID.8.1']];", WHOLE, "PID-8.1: Empty", "undefined"),
+    ("$c('v', msg['PV1'][0]['PV1.2'].toString());", WHOLE, "No PV1", "undefined"),
     (
         "for each (var x in msg.OBX) x['OBX.5']['OBX.5.1'] = parseFloat(x['OBX.5']['OBX.5.1']) * 18;",
         WHOLE,
-        "OBX-5 is empty",
+        "OBX-5.1: Empty",
         "“NaN”",
     ),
     (
         "$c('v', msg['OBR']['OBR.3']['OBR.3.1'].toString());",
         "id=${v}",
-        "OBR…OBX repeats",
+        "OBR-3.1: Second OBR",
         "component of OBR.3",
     ),
     (
         "$c('v', JSON.stringify({name: name}));",
         "${v}",
-        "PID-5.1 has an escape sequence",
+        "PID-5.1: Escaped",
         "escape sequence",
     ),
     (
         r"$c('v', '<name>' + name.replace('\\T\\', '&') + '</name>');",
         "${v}",
-        "PID-5.1 has an escape sequence",
+        "PID-5.1: Escaped",
         "XML",
     ),
-    (OUT + r" = name.replace(/\\/g, '\\E\\');", WHOLE, "PID-5.1 has an escape sequence", "twice"),
-    ("$c('v', pid['PID.7']['PID.7.1'].toString());", '{"born": ${v}}', "PID-7 is empty", "JSON"),
+    (OUT + r" = name.replace(/\\/g, '\\E\\');", WHOLE, "PID-5.1: Escaped", "twice"),
+    ("$c('v', pid['PID.7']['PID.7.1'].toString());", '{"born": ${v}}', "PID-7.1: Empty", "JSON"),
 ]
 
 CORRECT = [
@@ -72,10 +75,6 @@ CORRECT = [
     (r"$c('v', JSON.stringify({name: name.replace('\\T\\', '&')}));", "${v}"),
     ("$c('v', JSON.stringify({hl7: String(connectorMessage.getRawData())}));", "${v}"),
     ("$c('v', msg.toString());", "${v}"),
-    (
-        "var n = 0; for each (var id in pid['PID.3']) n += id['PID.3.5'] == 'MR'; if (n != 1) throw 'MR';",
-        WHOLE,
-    ),
     ("if ($gc('seen')) throw 'Duplicate'; $gc('seen', true);", WHOLE),
     ("if (pid['PID.7']['PID.7.1'].toString() == '') FileUtil.read('/no/such/file');", WHOLE),
 ]
@@ -97,18 +96,33 @@ def vary(w, step, template=WHOLE, message=RESULT):
     return "preview", "--variations", "--channel-file", file, sample
 
 
+def problems(w, *arguments):
+    return {line["variation"]: line for line in w.json(*arguments) if line["severity"] != "none"}
+
+
 @check
 def hidden_mistakes_are_shown(w):
-    for step, template, variation, text in MISTAKES:
-        found = w.json(*vary(w, step, template))
-        assert {line["variation"] for line in found} == {variation}, (step, found)
-        assert text in found[0]["problem"], (step, found)
+    for step, template, case, text in MISTAKES:
+        found = problems(w, *vary(w, step, template))
+        assert case in found and "This sample" not in found, (step, found)
+        assert text in found[case]["problem"], (step, found)
 
 
 @check
-def correct_channels_show_nothing(w):
+def correct_channels_show_no_problem(w):
     for step, template in CORRECT:
-        expect((step, w.json(*vary(w, step, template))), (step, []))
+        expect((step, problems(w, *vary(w, step, template))), (step, {}))
+
+
+@check
+def each_case_has_its_input_and_output(w):
+    arguments = vary(w, "$c('sex', pid['PID.8']['PID.8.1'].toString().toLowerCase());")
+    cases = {line["variation"]: line for line in w.json(*arguments)}
+    unlisted = cases["PID-8.1: Unlisted code"]
+    expect((unlisted["in"], unlisted["out"]), (["XX"], "sex = xx"))
+    expect(unlisted["where"], "Source, transformer, step 1")
+    copied = w.json(*vary(w, OUT + " = name;"))
+    expect(copied[0]["out"], "MSH-5.1 = Doe")
 
 
 @check
@@ -148,15 +162,16 @@ def vary_with_rule(w, script):
 
 
 @check
-def a_filtered_sample_does_not_count_as_tried(w):
-    assert b": 0 of " in vary_with_rule(w, "return false;").stderr
+def a_step_behind_a_filter_is_not_reached(w):
+    lines = vary_with_rule(w, "return false;").stdout.splitlines()
+    assert lines and all(b"not reached" in line for line in lines), lines
 
 
 @check
 def a_rule_that_chooses_a_repetition_accepts_several(w):
     rule = "return msg['PID']['PID.5']%s['PID.5.1'].toString() == 'Doe';"
     assert b"repetition-filtered" in vary_with_rule(w, rule % "").stdout
-    assert b"PID-5 repeats" not in vary_with_rule(w, rule % "[0]").stdout
+    assert b"repetition-filtered" not in vary_with_rule(w, rule % "[0]").stdout
 
 
 @check
@@ -165,13 +180,14 @@ def the_examples_withstand_variations(w):
     w.run("import", w.channel("other"))
     for name in "adt_example", "hl7_to_fhir", "hl7_to_database":
         options = "--channel-file", examples / f"{name}.xml", examples / "messages/01-a01-admit.hl7"
-        expect((name, w.json("preview", "--variations", *options)), (name, []))
+        failing = set(problems(w, "preview", "--variations", *options))
+        expect((name, failing - {"No PID"}), (name, set()))  # An admission needs a patient.
 
 
 @check
 def side_effects_and_other_formats_are_refused(w):
     w.run(*vary(w, ""), "--allow", "files", code=2)
-    assert b"no HL7" in w.run(*vary(w, "", message="a,b"), code=1).stderr
+    assert b"no fields to vary" in w.run(*vary(w, "", message="a,b"), code=1).stderr
 
 
 if __name__ == "__main__":

@@ -264,6 +264,21 @@ void tst_WorkspaceParts::reportsCodeChangedSinceDeploy()
         });
     }));
 
+    // A function counts only if the channel can call it, if only through another one.
+    const auto changesWith = [&](const QByteArray &first, const QByteArray &second) {
+        CodeTemplateLibrary more = dates;
+        more.templates[0].code = first;
+        more.templates.push_back({u"more"_s, second, allCodeContexts(), u"m"_s});
+        const auto saved = m_engine->configuration().saveCodeTemplateLibraries({more},
+                                                                               Unconditional());
+        return saved.result() ? snapshot("one").changedCode.size() : -1;
+    };
+    const QByteArray deployed = "function f() { return 'first'; }";
+    QCOMPARE(changesWith(deployed, "/** Doc */ function unused(a) { if (a) { return '}'; } }"), 0);
+    QCOMPARE(changesWith(deployed, "function unused() {} $g('a', 1);"), 1);
+    QCOMPARE(changesWith(deployed, "function f() {}"), 1);
+    QCOMPARE(changesWith("function f() { return unused(); }", "function unused() {}"), 2);
+
     // Put back it is no change; nor are another name and a snippet; a library that is off is one.
     dates.templates[0].code = "function f() { return 'first'; }";
     dates.templates[0].name = u"g"_s;

@@ -66,7 +66,6 @@ millrace_add_module(millrace_ui_viewer AUTOMOC COLD
         pane_panels.cpp
         pane_tools.cpp
         save_content.cpp
-        stack_frames.cpp
         text/code_spans.cpp
         text/value_wrap.cpp
         tree_page.cpp

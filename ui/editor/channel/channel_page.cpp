@@ -26,6 +26,8 @@
 #include "ui/editor/channel/sent_preview.h"
 #include "ui/editor/channel/storage_view.h"
 #include "ui/editor/channel/summary_view.h"
+#include "ui/editor/preview/preview_session.h"
+#include "ui/editor/preview/previews.h"
 #include "ui/editor/problems/problem_list.h"
 #include "ui/editor/shared_code/channel_scripts_view.h"
 
@@ -140,6 +142,10 @@ QWidget *ChannelPage::makeSummary()
 QWidget *ChannelPage::makeSource()
 {
     m_source = new ConnectorPane(*m_document, m_types, m_channels);
+    connect(m_source, &ConnectorPane::samplesFetched, this, [this](const QByteArrayList &rows) {
+        if (m_previews)
+            m_previews->session(m_document->id()).samples().addTexts(rows, tr("Row"));
+    });
     connectPane(m_source);
     m_source->setConnector(sourceMetaDataId);
     m_sourceRows = new QSplitter(Qt::Vertical);

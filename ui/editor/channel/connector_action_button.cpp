@@ -85,6 +85,8 @@ void ConnectorActionButton::finish(const Result<ActionOutcome> &outcome,
         return showResult(outcome.error());
     if (outcome->question)
         return ask(*outcome->question, answers);
+    if (!outcome->samples.isEmpty())
+        Q_EMIT samplesFetched(outcome->samples);
     const Result<void> edited = m_document.edit(specText(m_action.label), [&](PropertyTree &tree) {
         PropertyTree *element = connectorElement(tree, m_connector);
         if (PropertyTree *properties = element ? element->child("properties") : nullptr)

@@ -42,6 +42,10 @@ public:
     /// delete both together.
     QWidget *takeButton();
 
+Q_SIGNALS:
+    /// The action has read messages that the source would receive.
+    void samplesFetched(const QByteArrayList &samples);
+
 private:
     void start(const ActionAnswers &answers);
     void finish(const Result<ActionOutcome> &outcome, const ActionAnswers &answers);

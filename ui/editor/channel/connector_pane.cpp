@@ -385,6 +385,8 @@ void ConnectorPane::addActionButtons(const ConnectorTypeInfo &type)
     const std::vector<PropertySpec> address = authoring::addressSpecs(m_specs);
     for (const ConnectorActionInfo &action : type.actions) {
         auto *button = new ConnectorActionButton(m_document, m_id, type, action, run, m_form);
+        connect(button, &ConnectorActionButton::samplesFetched, this,
+                &ConnectorPane::samplesFetched);
         const bool isAboutAddress = action.id == "test-connection"
             || std::ranges::count(address, action.afterKey, &PropertySpec::key) > 0;
         if (isAboutAddress)

@@ -69,6 +69,8 @@ Q_SIGNALS:
     void rebuilt();
     /// The user wants to edit the script or template `key` on a page of its own.
     void textPageRequested(const QByteArray &key);
+    /// An action has read messages that the source would receive.
+    void samplesFetched(const QByteArrayList &samples);
     /// The user wants to create an item that the connector needs.
     void newItemRequested(millrace::WorkspaceItem item);
 

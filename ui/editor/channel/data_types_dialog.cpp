@@ -39,8 +39,15 @@ QString typeLabel(const std::vector<DataTypeDescription> &types, const QString &
 QString dataTypesText(const ChannelConfig &channel, const std::vector<DataTypeDescription> &types)
 {
     const TransformerConfig &transformer = channel.source.transformer;
-    return u"%1 → %2"_s.arg(typeLabel(types, transformer.inbound.name),
-                            typeLabel(types, transformer.outbound.name));
+    QStringList sent;
+    for (const ConnectorConfig &destination : channel.destinations) {
+        if (destination.enabled)
+            sent << typeLabel(types, destination.transformer.outbound.name);
+    }
+    if (sent.isEmpty())
+        sent << typeLabel(types, transformer.outbound.name);
+    sent.removeDuplicates();
+    return u"%1 → %2"_s.arg(typeLabel(types, transformer.inbound.name), sent.join(u", "_s));
 }
 
 DataTypesDialog::DataTypesDialog(ChannelDocument &document, const ChannelList &channels,

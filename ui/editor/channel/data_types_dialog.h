@@ -18,7 +18,7 @@ class ChannelList;
 class ProblemList;
 class PropertyForm;
 
-/// Returns the source's inbound and outbound data types, such as "HL7 v2.x → XML".
+/// Returns the data types that a channel receives and sends, such as "HL7 v2.x → XML".
 QString dataTypesText(const ChannelConfig &channel, const std::vector<DataTypeDescription> &types);
 
 /// Edits the data types and their properties for all connectors of a channel. Changes apply to the

@@ -4,6 +4,7 @@
 #include "engine/authoring/connector_forms.h"
 #include "engine/authoring/documents.h"
 #include "engine/authoring/message_file.h"
+#include "engine/authoring/samples/case_runs.h"
 #include "engine/base/regular_file.h"
 #include "ui/common/channel_commands/channel_template.h"
 #include "ui/common/core/message_text.h"
@@ -17,6 +18,7 @@
 
 #include <QCoreApplication>
 #include <QFileInfo>
+#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -70,25 +72,6 @@ ReplyChoice replyOfTest(const ChannelTest &test, MetaDataId destination)
     return {ReplyChoice::Kind::Ack};
 }
 
-// Makes the source hand its input to the destinations unchanged.
-void passThroughSource(PropertyTree &document)
-{
-    const std::vector<DataTypeDescription> &types = authoring::dataTypes();
-    const DataTypeDescription &raw = *std::ranges::find(types, u"RAW"_s,
-                                                        &DataTypeDescription::name);
-    document.set("preprocessingScript", "return message;");
-    document.set("properties/attachmentProperties/type", "None");
-    PropertyTree &source = *connectorElement(document, sourceMetaDataId);
-    source.set("properties/sourceConnectorProperties/processBatch", "false");
-    for (const char *list : {"filter/elements", "transformer/elements"}) {
-        if (PropertyTree *elements = source.find(list))
-            elements->children.clear();
-    }
-    source.set("transformer/outboundTemplate", "");
-    for (const DataSide side : {DataSide::Inbound, DataSide::Outbound})
-        authoring::setDataType(*source.child("transformer"), side, raw);
-}
-
 } // namespace
 
 bool PreviewSample::lacksAttachments() const
@@ -99,7 +82,7 @@ bool PreviewSample::lacksAttachments() const
 
 bool PreviewSample::isSameAs(const PreviewSample &other) const
 {
-    if (kind != other.kind || isVariation != other.isVariation
+    if (kind != other.kind || bool(original) != bool(other.original)
         || test.has_value() != other.test.has_value() || file != other.file)
         return false;
     if (kind == Kind::Template)
@@ -107,7 +90,7 @@ bool PreviewSample::isSameAs(const PreviewSample &other) const
     if (kind == Kind::Stored)
         return message.messageId == other.message.messageId
             && message.receivedDate == other.message.receivedDate;
-    if (test && !isVariation)
+    if (test && !original)
         return test->folder == other.test->folder;
     return !file.isEmpty() || content == other.content;
 }
@@ -125,6 +108,9 @@ Result<PreviewSample> readSampleFile(const QString &path)
 std::optional<PreviewInput> previewInput(const ChannelConfig &channel, const PreviewSample &sample,
                                          MetaDataId edited)
 {
+    const bool isCaseOfDestination = sample.original && sample.connector != sourceMetaDataId;
+    if (isCaseOfDestination && sample.connector != edited)
+        return previewInput(channel, *sample.original, edited);
     if (sample.kind == PreviewSample::Kind::Content) {
         const QByteArray content = sample.file.isEmpty()
             ? sample.content
@@ -133,11 +119,14 @@ std::optional<PreviewInput> previewInput(const ChannelConfig &channel, const Pre
         if (!isReadableText(startOfText(content, 4096)))
             input.message.form = ContentForm::Binary;
         input.message.sourceMap = sample.sourceMap;
-        // A variation of a stored message gets its replies, which may acknowledge its ID.
+        input.skipsSource = isCaseOfDestination;
+        if (sample.isUnsplit)
+            input.message.reprocessing = Reprocessing{1};
+        // A case of a stored message gets its replies, which may acknowledge its ID.
         if (const Message &original = sample.message; original.messageId > 0)
             input.message.reprocessing = Reprocessing{
                 original.importId.value_or(original.messageId)};
-        if (sample.test)
+        if (sample.test && !sample.original)
             input.message.sourceMap = sample.test->sourceMap;
         if (!sample.file.isEmpty() && authoring::reportsFileNames(channel.source.transportName))
             input.message.sourceMap.insert(u"originalFilename"_s, Value(sample.name));
@@ -244,19 +233,16 @@ void useSurroundings(PreviewSetup &setup, const ChannelTest &test)
 PreviewRequest previewRequest(PreviewSetup setup, const PreviewInput &input, MetaDataId edited)
 {
     const ConnectorConfig *connector = setup.channel.connector(edited);
-    if (connector && (input.skipsSource || !connector->enabled)) {
+    if (connector && !connector->enabled) {
         PropertyTree document = setup.channel.document;
         connectorElement(document, edited)->set("enabled", "true");
-        if (input.skipsSource)
-            passThroughSource(document);
-        // These changes cannot make the channel unreadable.
+        // This change cannot make the channel unreadable.
         setup.channel = authoring::readChannel(std::move(document)).value();
     }
     RawMessage message = input.message;
     if (input.skipsSource) {
         message.destinationIds = std::vector{edited};
-        if (setup.globalScripts)
-            setup.globalScripts->preprocessing.clear();
+        setup = authoring::withoutSourceSteps(std::move(setup));
     }
     return {std::move(setup), {std::move(message)}, PreviewRequest::Detail::Values};
 }
@@ -281,6 +267,19 @@ QByteArray pastedContent(const QString &text)
 {
     const QByteArray content = text.toUtf8();
     return text.startsWith(u"MSH") ? editedContent(editableText(content), {}, u"HL7V2"_s) : content;
+}
+
+QByteArrayList messagesIn(const QByteArray &content)
+{
+    static const QRegularExpression gap(uR"((?<=[\r\n])\s*(?=MSH[^\w\s]{5}))"_s);
+    const QString text = QString::fromUtf8(content);
+    const QStringList pieces = text.split(gap, Qt::SkipEmptyParts);
+    if (pieces.size() < 2 || !pieces.front().startsWith(u"MSH"))
+        return {content};
+    QByteArrayList messages;
+    for (const QString &piece : pieces)
+        messages << piece.toUtf8();
+    return messages;
 }
 
 } // namespace millrace::ui

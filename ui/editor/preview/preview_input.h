@@ -16,16 +16,19 @@ struct PreviewSample
     enum class Kind { Template, Content, Stored };
     Kind kind = Kind::Template;
     /// For Template, whose inbound template. That of a destination applies only while that
-    /// destination is edited.
+    /// destination is edited. Likewise for a case, whose input it is.
     MetaDataId connector = sourceMetaDataId;
     QString name = {}; ///< For Content.
     QByteArray content = {}; ///< For Content.
     Message message = {}; ///< For Stored. Its source must have Raw content.
     QString file = {}; ///< For Content that was read from a file, its path.
     std::optional<ChannelTest> test = {}; ///< For Content that is the input of a saved test.
-    bool isVariation = false; ///< For Content.
-    ValueMap sourceMap = {}; ///< For a variation, that of its original.
-    bool isUnsplit = false; ///< For a Template of which Process Batch has left no message.
+    /// For Content that is a case of a step, the sample that it was made from.
+    std::shared_ptr<const PreviewSample> original = {};
+    ValueMap sourceMap = {}; ///< For a case.
+    /// For a case that is one message of a batch, and for a Template of which Process Batch has
+    /// left no message.
+    bool isUnsplit = false;
 
     /// Returns whether it is a stored message whose Raw content still refers to attachments.
     bool lacksAttachments() const;
@@ -82,5 +85,7 @@ QString editableText(const QByteArray &content);
 QByteArray editedContent(const QString &text, const QByteArray &original, const QString &dataType);
 /// Returns the message in a text from the clipboard.
 QByteArray pastedContent(const QString &text);
+/// Splits HL7 v2 before each MSH. Any other content stays whole, and so does a batch with a header.
+QByteArrayList messagesIn(const QByteArray &content);
 
 } // namespace millrace::ui

@@ -471,7 +471,7 @@ std::pair<QString, Token> PreviewPane::status() const
 
     QStringList statuses;
     if (checked != run->fhirProblems.end())
-        statuses << tr("Valid FHIR R4 (profiles and invariants are not checked)");
+        statuses << tr("Valid FHIR R4 (profiles and terminology are not checked)");
     const auto input = previewInput(run->channel, m_session->sample(), m_session->connector());
     constexpr size_t maxListedConnectors = 5;
     const bool areMany = shown->connectorMessages.size() > maxListedConnectors;

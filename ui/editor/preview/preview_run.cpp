@@ -4,9 +4,9 @@
 #include "engine/authoring/fhir_output.h"
 #include "engine/authoring/samples/sample_verdict.h"
 #include "engine/authoring/sent_request.h"
+#include "engine/model/errors/stack_frames.h"
 #include "engine/model/monitoring/event.h"
 #include "ui/common/core/message_text.h"
-#include "ui/common/viewer/stack_frames.h"
 
 #include <QCoreApplication>
 

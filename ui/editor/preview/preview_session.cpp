@@ -31,6 +31,22 @@ bool isLostInBatch(const ChannelConfig &channel, const PreviewResult &result)
         && result.outputs.front().error.isEmpty();
 }
 
+// Returns how far a message has come toward `edited`. For the source, any destination will do.
+int progressOfMessage(const MessageSummary &message, MetaDataId edited)
+{
+    int progress = 0;
+    for (const ConnectorSummary &connector : message.connectors) {
+        if (connector.status == MessageStatus::Filtered)
+            continue;
+        const bool isSource = connector.metaDataId == sourceMetaDataId;
+        const bool isWanted = edited == sourceMetaDataId
+            ? !isSource || connector.status == MessageStatus::Error
+            : connector.metaDataId == edited;
+        progress = std::max(progress, isWanted ? 2 : 1);
+    }
+    return progress;
+}
+
 } // namespace
 
 PreviewSession::PreviewSession(Previews &previews, const ChannelId &channel)
@@ -186,11 +202,11 @@ void PreviewSession::setSample(PreviewSample sample)
     m_hasDefaultSample = false;
     m_isLoadingSample = false;
     m_sample = std::move(sample);
-    if (m_sample.file.isEmpty())
-        QSettings().remove(sampleFileKey(m_channelId));
-    else
+    if (!m_sample.file.isEmpty())
         QSettings().setValue(sampleFileKey(m_channelId), m_sample.file);
-    m_storedErrors = errorFramesOf(m_sample.message);
+    else if (!m_sample.original)
+        QSettings().remove(sampleFileKey(m_channelId));
+    m_storedErrors = errorFramesOf(m_sample.original ? Message() : m_sample.message);
     m_lastRun.reset(); // It must not pass for the result of the new sample.
     m_blocked.clear();
     invalidate(0);
@@ -229,7 +245,7 @@ void PreviewSession::loadLatestMessage()
 {
     MessageQuery query;
     query.channelId = m_channelId;
-    query.limit = 1;
+    query.limit = 50; // A filtered message would leave the trees of the destinations empty.
     m_isLoadingSample = true;
     const auto ticket = m_sampleRequest.start();
     const auto use = [this, ticket](const Result<Message> &message) {
@@ -247,11 +263,12 @@ void PreviewSession::loadLatestMessage()
 
     MessageService *messages = &m_previews.services().messages;
     whenReady(this, messages->findMessages(query), [=, this](const Result<MessagePage> &page) {
-        if (page && !page->messages.empty())
-            whenReady(this, messages->loadMessage(m_channelId, page->messages.front().messageId),
-                      use);
-        else
-            use(Message());
+        if (!page || page->messages.empty())
+            return use(Message());
+        const auto furthest = std::ranges::max_element(
+            page->messages, {},
+            [this](const MessageSummary &one) { return progressOfMessage(one, m_connector); });
+        whenReady(this, messages->loadMessage(m_channelId, furthest->messageId), use);
     });
 }
 
@@ -384,7 +401,8 @@ void PreviewSession::record(QWidget *asker)
 
 void PreviewSession::start(SideEffects recorded)
 {
-    if (m_state != State::Running) // Otherwise this is the second try of a template.
+    // While it is running, this is the second try of a template.
+    if (m_state != State::Running && !m_sample.original)
         m_sample.isUnsplit = false;
     std::optional<PreviewRequest> request = prepare();
     if (!request)
@@ -474,14 +492,16 @@ void PreviewSession::analyze(const PreviewRequest &request, const PreviewResult 
         finish(Obstacle::Problems);
         return;
     }
-    whenReady(this, QtConcurrent::run([request, result] {
-                  return shareWithAsyncDelete(PreviewRun::of(request, result));
-              }),
-              m_latest.current().guard([this](const std::shared_ptr<const PreviewRun> &run) {
-                  m_lastRun = run;
-                  m_blocked = run->result.blocked;
-                  finish(Obstacle::None);
-              }));
+    whenReady(
+        this, QtConcurrent::run([request, result] {
+            return shareWithAsyncDelete(PreviewRun::of(request, result));
+        }),
+        m_latest.current().guard([this, request](const std::shared_ptr<const PreviewRun> &run) {
+            m_lastRun = run;
+            m_lastRequest = request;
+            m_blocked = run->result.blocked;
+            finish(Obstacle::None);
+        }));
 }
 
 void PreviewSession::fail(const QString &reason)
@@ -518,7 +538,7 @@ ChannelTest PreviewSession::draftTest() const
     if (const std::optional<PreviewInput> in = previewInput(channel, m_sample, m_connector)) {
         const RawMessage &message = in->message;
         test.name = in->name;
-        // That of a stored message, and of its variations, may have credentials.
+        // That of a stored message, and of its cases, may have credentials.
         if (m_sample.kind == PreviewSample::Kind::Content && m_sample.message.messageId == 0)
             test.sourceMap = message.sourceMap;
         test.input = message.form == ContentForm::Binary ? message.content.toBase64()

@@ -110,6 +110,8 @@ public:
     bool isFresh() const;
     /// Returns the last run that met no obstacle, or null.
     const std::shared_ptr<const PreviewRun> &lastRun() const { return m_lastRun; }
+    /// Returns what lastRun() has run, if there is one.
+    const PreviewRequest &lastRequest() const { return m_lastRequest; }
     /// Returns the errors that kept the channel from running.
     const std::vector<ChannelProblem> &problems() const { return m_problems; }
     const QString &failure() const { return m_failure; }
@@ -172,6 +174,7 @@ private:
     State m_state = State::Outdated;
     Obstacle m_obstacle = Obstacle::None;
     std::shared_ptr<const PreviewRun> m_lastRun;
+    PreviewRequest m_lastRequest;
     std::vector<ChannelProblem> m_problems;
     std::vector<BlockedCall> m_blocked;
     QString m_failure;

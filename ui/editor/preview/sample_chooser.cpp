@@ -73,8 +73,8 @@ void SampleChooser::refresh()
         return;
     const ChannelConfig channel = m_previews.editedChannel(m_session->channelId());
     const PreviewSample &sample = m_session->sample();
-    m_name->setChoice(sample.isVariation ? sample.name
-                                         : m_session->samples().shownEntry().name(channel));
+    m_name->setChoice(sample.original ? sample.name
+                                      : m_session->samples().shownEntry().name(channel));
 }
 
 void SampleChooser::showEvent(QShowEvent *event)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/editor/preview/sample_entry.h"
 
+#include "engine/authoring/samples/sample_trait.h"
 #include "ui/common/core/message_text.h"
 #include "ui/common/viewer/patient_mask.h"
 #include "ui/common/widgets/mask_switch.h"
@@ -129,14 +130,12 @@ QString SampleEntry::name(const ChannelConfig &channel) const
         return input ? input->name : tr("Choose a sample");
     }
     // A file or a test may be named after its patient.
-    const bool isUsersName = !sample.isVariation && (sample.test || !sample.file.isEmpty());
+    const bool isUsersName = sample.test || !sample.file.isEmpty();
     return isMaskOn() && isUsersName ? masked(sample.name) : sample.name;
 }
 
 QString SampleEntry::origin() const
 {
-    if (sample.isVariation)
-        return tr("Variation");
     if (sample.test)
         return tr("Test");
     if (!sample.file.isEmpty())

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/authoring/samples/sample_verdict.h"
+#include "engine/model/testing/kept_sample.h"
 #include "ui/editor/preview/preview_input.h"
 
 #include <QCoreApplication>

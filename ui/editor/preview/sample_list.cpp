@@ -114,13 +114,12 @@ SampleList::SampleList(PreviewSession &session, QWidget *anchor)
 void SampleList::showWarningMenu(const QPoint &position)
 {
     const size_t row = size_t(m_table->indexAt(position).row());
-    if (row >= m_rows.size() || !m_rows[row] || !m_rows[row]->result
-        || !m_rows[row]->result->warns())
+    if (row >= m_rows.size() || !m_rows[row].result || !m_rows[row].result->warns())
         return;
 
     QMenu *menu = newContextMenu(this);
     Previews &previews = m_session.previews();
-    addDiagnosticActions(menu, diagnosticNamed(m_rows[row]->result->verdict.front().code),
+    addDiagnosticActions(menu, diagnosticNamed(m_rows[row].result->verdict.front().code),
                          m_session.channelId(), previews.services().configuration,
                          previews.documents(), [this, &previews](const NavigationTarget &target) {
                              close();
@@ -152,10 +151,6 @@ QLayout *SampleList::makeCommands()
         [this] { m_session.samples().addStoredMessages(); })
         ->setToolTip(tr(
             "Choose about 20 of the last 1,000 messages that differ in structure or destination"));
-    add(u"sampleVariations"_s, tr("Try variations"),
-        [this] { m_session.samples().tryVariations(); })
-        ->setToolTip(tr("Run variations of the shown HL7 v2 message, such as with missing, empty "
-                        "or repeated fields"));
     row->addStretch();
     return row;
 }
@@ -190,17 +185,12 @@ ChannelConfig SampleList::channel() const
 }
 
 // Rows are reused, so that a result that arrives disturbs neither a click nor the scroll position.
-QTreeWidgetItem *SampleList::nextRow(const std::optional<SampleEntry> &entry)
+QTreeWidgetItem *SampleList::nextRow(const SampleEntry &entry)
 {
     const int at = int(m_rows.size());
     m_rows.push_back(entry);
-    QTreeWidgetItem *row = at < m_table->topLevelItemCount() ? m_table->topLevelItem(at)
-                                                             : new QTreeWidgetItem(m_table);
-    row->setFirstColumnSpanned(!entry);
-    row->setFlags(entry ? Qt::ItemIsEnabled | Qt::ItemIsSelectable : Qt::ItemIsEnabled);
-    row->setFont(Name, entry ? font() : semibold(font()));
-    row->setBackground(Name, entry ? QBrush() : QBrush(Tokens::of(palette())[Token::Header]));
-    return row;
+    return at < m_table->topLevelItemCount() ? m_table->topLevelItem(at)
+                                             : new QTreeWidgetItem(m_table);
 }
 
 void SampleList::fillRow(QTreeWidgetItem *row, const QStringList &texts, const QString &symbol,
@@ -244,39 +234,22 @@ void SampleList::refresh()
     const SampleSet &set = m_session.samples();
     const ChannelConfig edited = channel();
     const bool hasStoredRow = set.storedCount() > 0;
-    const auto firstHeading = std::ranges::find_if(m_rows, [](const auto &row) { return !row; });
-    if (firstHeading - m_rows.begin() != std::ssize(set.entries()) + (hasStoredRow ? 1 : 0)
+    if (m_rows.size() != set.entries().size() + (hasStoredRow ? 1 : 0)
         || hasStoredRow != (m_storedRow >= 0))
         m_table->clear(); // The selection would move to another sample.
 
-    const size_t rowsBefore = m_rows.size();
     m_rows.clear();
     for (const SampleEntry &entry : set.entries())
         addRow(entry, edited);
     m_storedRow = -1;
     if (hasStoredRow)
         addStoredRow();
-    if (const std::optional<SampleSet::Variations> &variations = set.variations()) {
-        const bool isDone = variations->aggregator && variations->done == variations->all.size();
-        const QString state = isDone
-            ? variations->aggregator->summary()
-            : tr("%1 of %2 tried…").arg(variations->done).arg(variations->all.size());
-        nextRow({})->setText(
-            Name,
-            tr("Variations of %1").arg(SampleEntry{variations->original}.name(edited)) + u"  ·  "_s
-                + state);
-        for (const SampleEntry &entry : variations->problems)
-            addRow(entry, edited);
-    }
     while (m_table->topLevelItemCount() > std::ssize(m_rows))
         delete m_table->takeTopLevelItem(int(m_rows.size()));
 
     m_notice->setText(set.notice());
     m_notice->setVisible(!m_notice->text().isEmpty());
     place();
-    // Below twenty samples, what the variations find would be out of sight.
-    if (set.variations() && rowsBefore > 0 && m_rows.size() > rowsBefore)
-        m_table->scrollToBottom();
 }
 
 // Stays within the window, on the side of the anchor that has more room.
@@ -305,9 +278,9 @@ void SampleList::place()
 
 void SampleList::activate(int row, Column column)
 {
-    if (row < 0 || !m_rows[size_t(row)])
+    if (row < 0)
         return;
-    const SampleEntry entry = *m_rows[size_t(row)]; // A copy, because the rows change.
+    const SampleEntry entry = m_rows[size_t(row)]; // A copy, because the rows change.
     if (column == Remove) {
         if (entry.isRemovable())
             m_session.samples().remove(entry);

@@ -39,7 +39,7 @@ private:
     QMenu *makeBuiltInMenu();
     ChannelConfig channel() const;
     void refresh();
-    QTreeWidgetItem *nextRow(const std::optional<SampleEntry> &entry);
+    QTreeWidgetItem *nextRow(const SampleEntry &entry);
     void fillRow(QTreeWidgetItem *row, const QStringList &texts, const QString &symbol,
                  Token color);
     void addStoredRow();
@@ -54,7 +54,7 @@ private:
     PreviewSession &m_session;
     QTreeWidget *m_table;
     QLabel *m_notice;
-    std::vector<std::optional<SampleEntry>> m_rows; ///< Unset for a heading.
+    std::vector<SampleEntry> m_rows;
     int m_storedRow = -1; ///< That of the stored messages, whose entry is empty.
 };
 

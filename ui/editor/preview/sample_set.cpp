@@ -109,10 +109,10 @@ bool needsSampleRun(const SampleEntry &entry)
 SampleInput sampleInputOf(const Previews &previews, const ChannelConfig &channel,
                           const PreviewSample &sample, const RawMessage &message)
 {
-    if (sample.test && !sample.isVariation)
+    if (sample.test)
         return {SampleInput::Kind::Test, sample.test};
 
-    SampleInput input{SampleInput::Kind::Message, sample.test, message};
+    SampleInput input{SampleInput::Kind::Message, {}, message};
     for (const ConnectorConfig &destination : channel.destinations)
         input.replies[destination.metaDataId] = simulatedReply(resolvedReply(
             {}, destination, sample, previews.sampleReply(channel.id, destination.metaDataId)));
@@ -270,8 +270,6 @@ void SampleSet::discardResults()
 {
     for (SampleEntry &entry : m_entries)
         entry.isCurrent = false;
-    if (m_variations)
-        m_variations = Variations{m_variations->original};
     m_deploymentResult.reset();
     m_stored.reset();
 }
@@ -499,9 +497,8 @@ void SampleSet::setNotice(const QString &text)
 
 SampleEntry SampleSet::shownEntry() const
 {
-    PreviewSample sample = m_session.sample();
-    if (sample.isVariation && m_variations)
-        sample = m_variations->original;
+    const PreviewSample &shown = m_session.sample();
+    PreviewSample sample = shown.original ? *shown.original : shown;
 
     // Without a template of the source, the session uses that of the edited destination.
     if (sample.kind == PreviewSample::Kind::Template) {
@@ -558,7 +555,6 @@ void SampleSet::proceed()
     const bool isOutdated = !m_deploymentResult || std::ranges::any_of(m_entries, needsSampleRun);
     if (isOutdated && (isAwaited || hasOthers || (storedCount() == 0 && isEdited())))
         return runEntries();
-    runVariations();
     checkStoredMessages();
 }
 
@@ -672,10 +668,8 @@ void SampleSet::take(std::vector<SampleEntry> entries)
     const auto listed = std::ranges::find_if(
         entries, [&](const SampleEntry &entry) { return entry.sample.isSameAs(shown.sample); });
     const bool isInSet = listed != entries.end();
-    if (isInSet && shown.sample.test && !isSameSampleVersion(listed->sample, shown.sample)) {
-        m_variations.reset();
+    if (isInSet && shown.sample.test && !isSameSampleVersion(listed->sample, shown.sample))
         return m_session.setSample(listed->sample);
-    }
 
     const bool wasInSet = shown.sample.test
         || std::ranges::any_of(m_entries, [&](const SampleEntry &entry) {
@@ -683,7 +677,6 @@ void SampleSet::take(std::vector<SampleEntry> entries)
                           });
     if (wasInSet && !isInSet && m_loadError.isEmpty()) { // For example, it has been pruned.
         const auto other = std::ranges::find(entries, QString(), &SampleEntry::loadError);
-        m_variations.reset();
         return m_session.setSample(other == entries.end() ? PreviewSample() : other->sample);
     }
 
@@ -715,69 +708,6 @@ void SampleSet::take(std::vector<SampleEntry> entries)
     Q_EMIT changed();
 }
 
-void SampleSet::tryVariations()
-{
-    m_variations = Variations{shownEntry().sample};
-    setNotice({});
-}
-
-void SampleSet::runVariations()
-{
-    if (!m_isListed || !m_variations)
-        return;
-    const PreviewSample &original = m_variations->original;
-    const std::optional<PreviewInput> input = previewInput(m_setup.channel, original,
-                                                           original.connector);
-    if (!m_variations->aggregator && input && !input->skipsSource)
-        m_variations->all = authoring::hl7Variations(input->message.content);
-    if (!input || m_variations->all.empty()) {
-        m_variations.reset();
-        return setNotice(tr("Variations need an HL7 v2 message for the source as the sample."));
-    }
-    if (m_variations->done == m_variations->all.size())
-        return;
-
-    std::vector<PreviewSample> samples;
-    SampleRequest request{m_setup};
-    const auto add = [&](const authoring::Hl7Variation &variation) {
-        samples.push_back({.kind = PreviewSample::Kind::Content,
-                           .name = authoring::traitText(variation.change),
-                           .content = variation.appliedTo(input->message.content),
-                           .message = original.message,
-                           .test = original.test,
-                           .isVariation = true,
-                           .sourceMap = input->message.sourceMap});
-        const auto varied = previewInput(m_setup.channel, samples.back(), sourceMetaDataId);
-        request.samples.push_back(
-            sampleInputOf(m_session.previews(), m_setup.channel, samples.back(), varied->message));
-    };
-
-    // The first run is that of the unchanged message, in the same surroundings.
-    if (!m_variations->aggregator)
-        add({});
-    const auto count = size_t(1 + sampleBytesPerRequest() / input->message.content.size());
-    for (size_t at = m_variations->done; at < m_variations->all.size() && samples.size() < count;
-         ++at)
-        add(m_variations->all[at]);
-
-    run(request, [this, samples](const Results &results) {
-        for (size_t at = 0; at < results.size(); ++at) {
-            SampleResult result = results[at];
-            if (!m_variations->aggregator) {
-                m_variations->aggregator.emplace(result.verdict, result.levels);
-                continue;
-            }
-            const authoring::Hl7Variation &variation = m_variations->all[m_variations->done++];
-            for (const SampleProblem &problem :
-                 m_variations->aggregator->add(variation, result.verdict)) {
-                result.verdict = {problem};
-                m_variations->problems.push_back(
-                    {.sample = samples[at], .result = result, .isCurrent = true});
-            }
-        }
-    });
-}
-
 // Changes
 
 void SampleSet::addFiles(const QStringList &paths)
@@ -795,24 +725,46 @@ void SampleSet::addFiles(const QStringList &paths)
 
 void SampleSet::addText(const QByteArray &content)
 {
-    const auto same = std::ranges::find_if(m_entries, [&](const SampleEntry &entry) {
-        return entry.kept && entry.kept->content == content;
-    });
-    if (same != m_entries.end())
-        return m_session.setSample(same->sample);
+    const bool splitsBatches = m_session.previews()
+                                   .editedChannel(m_session.channelId())
+                                   .source.properties.flag("sourceConnectorProperties/processBatch",
+                                                           false);
+    addTexts(splitsBatches ? QByteArrayList{content} : messagesIn(content));
+}
 
-    // The name must not quote the text, because Mask does not hide it.
-    const QString type = authoring::mapping::hl7TypeOf(content).section(u' ', 0, 0).left(7);
-    const auto nameWith = [&type](int number) {
-        return type.isEmpty() ? tr("Text %1").arg(number) : tr("%1, text %2").arg(type).arg(number);
-    };
-    int number = 1;
-    while (m_session.sample().name == nameWith(number)
-           || std::ranges::any_of(m_entries, [&](const SampleEntry &entry) {
-                  return entry.sample.name == nameWith(number);
-              }))
-        ++number;
-    keep({.kind = KeptSample::Kind::Text, .name = nameWith(number), .content = content});
+void SampleSet::addTexts(const QByteArrayList &contents, const QString &label)
+{
+    QStringList names{m_session.sample().name};
+    for (const SampleEntry &entry : m_entries)
+        names << entry.sample.name;
+
+    for (const QByteArray &content : contents) {
+        const bool isFirst = &content == &contents.front();
+        const auto same = std::ranges::find_if(m_entries, [&](const SampleEntry &entry) {
+            return entry.kept && entry.kept->content == content;
+        });
+        if (same != m_entries.end()) {
+            if (isFirst)
+                m_session.setSample(same->sample);
+            continue;
+        }
+
+        // The name must not quote the text, because Mask does not hide it.
+        const QString type = authoring::mapping::hl7TypeOf(content).section(u' ', 0, 0).left(7);
+        const auto nameWith = [&](int number) {
+            if (!label.isEmpty())
+                return u"%1 %2"_s.arg(label).arg(number);
+            return type.isEmpty() ? tr("Text %1").arg(number)
+                                  : tr("%1, text %2").arg(type).arg(number);
+        };
+        int number = 1;
+        while (names.contains(nameWith(number)))
+            ++number;
+        names << nameWith(number);
+        const KeptSample sample{
+            .kind = KeptSample::Kind::Text, .name = names.back(), .content = content};
+        isFirst ? keep(sample) : store(sample);
+    }
 }
 
 void SampleSet::addBuiltIn(const QString &name, const QByteArray &content)
@@ -822,10 +774,15 @@ void SampleSet::addBuiltIn(const QString &name, const QByteArray &content)
 
 void SampleSet::keep(KeptSample sample)
 {
-    sample.id = QString::fromLatin1(
-        QCryptographicHash::hash(sample.content, QCryptographicHash::Sha256).toHex());
     m_session.setSample(
         {.kind = PreviewSample::Kind::Content, .name = sample.name, .content = sample.content});
+    store(std::move(sample));
+}
+
+void SampleSet::store(KeptSample sample)
+{
+    sample.id = QString::fromLatin1(
+        QCryptographicHash::hash(sample.content, QCryptographicHash::Sha256).toHex());
     whenReady(this, m_session.previews().services().tests.keepSample(m_session.channelId(), sample),
               [this](const Result<void> &kept) {
                   setNotice(kept ? QString()
@@ -848,10 +805,7 @@ void SampleSet::addStoredMessages()
 
 void SampleSet::remove(const SampleEntry &entry)
 {
-    if (m_variations && m_variations->original.isSameAs(entry.sample)
-        && !m_session.sample().isVariation)
-        m_variations.reset();
-    if (entry.sample.isSameAs(m_session.sample())) {
+    if (entry.sample.isSameAs(shownEntry().sample)) {
         const auto other = std::ranges::find_if(m_entries, [&entry](const SampleEntry &one) {
             return one.loadError.isEmpty() && !one.sample.isSameAs(entry.sample);
         });

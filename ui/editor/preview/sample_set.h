@@ -11,8 +11,8 @@ namespace millrace::ui {
 
 class PreviewSession;
 
-/// All samples of a channel, with what the edit changes for each and for the stored messages, and
-/// the variations of one of them. See docs/reference/preview.md.
+/// All samples of a channel, with what the edit changes for each and for the stored messages. See
+/// docs/reference/preview.md.
 ///
 /// While a view is shown, the samples run whenever the session is idle, so they
 /// never delay the shown one. They run only if the session needs no consent, and never with side
@@ -22,17 +22,6 @@ class SampleSet : public QObject
     Q_OBJECT
 
 public:
-    /// The variations of one sample, as far as they have run.
-    struct Variations
-    {
-        PreviewSample original;
-        std::vector<authoring::Hl7Variation> all = {};
-        size_t done = 0;
-        /// Set once the original has run.
-        std::optional<authoring::VariationAggregator> aggregator = {};
-        std::vector<SampleEntry> problems = {}; ///< One for each cause.
-    };
-
     /// `session` must outlive the set.
     explicit SampleSet(PreviewSession &session);
     ~SampleSet() override;
@@ -45,7 +34,7 @@ public:
     /// not run automatically. Each call must be paired with a call of removeReader().
     void addReader();
     void removeReader();
-    /// Says whether the list is open. Variations run only then.
+    /// Says whether the list is open.
     void setListed(bool isListed);
     /// Reports that the code may have changed.
     void invalidate();
@@ -81,24 +70,25 @@ public:
     const QString &loadError() const { return m_loadError; }
 
     const std::vector<SampleEntry> &entries() const { return m_entries; }
-    const std::optional<Variations> &variations() const { return m_variations; }
     /// Returns why something was not loaded, added or run, or an empty string.
     QString notice() const;
-    /// Returns the shown sample as an entry. For a variation, that is its original.
+    /// Returns the shown sample as an entry. For a case, that is its original.
     SampleEntry shownEntry() const;
 
     /// Adds files, and shows the first.
     void addFiles(const QStringList &paths);
-    /// Adds a pasted or typed text, and shows it.
+    /// Adds a pasted or typed text, and shows it. Several HL7 messages become a sample each, unless
+    /// the source splits batches itself.
     void addText(const QByteArray &content);
+    /// Adds each of `contents`, and shows the first. `label` begins their names; if it is empty,
+    /// they are named as texts.
+    void addTexts(const QByteArrayList &contents, const QString &label = {});
     /// Adds one of the syntheticSamples(), and shows it.
     void addBuiltIn(const QString &name, const QByteArray &content);
     /// Replaces the stored messages in the set by a new choice.
     void addStoredMessages();
     /// `entry` must be removable. A file or a message itself is not deleted.
     void remove(const SampleEntry &entry);
-    /// Starts on the variations of the shownEntry().
-    void tryVariations();
     /// Makes `entry` the shown sample, and opens the place of its problem, if it has one.
     void show(const SampleEntry &entry);
     /// Opens Review.
@@ -111,6 +101,7 @@ private:
     using Results = std::vector<SampleResult>;
 
     void keep(KeptSample sample);
+    void store(KeptSample sample);
     void setNotice(const QString &text);
     void proceed();
     void load();
@@ -122,7 +113,6 @@ private:
     void addToReview(const SampleEntry &entry, EditReview &review) const;
     void runEntries();
     void checkStoredMessages();
-    void runVariations();
     void run(const SampleRequest &request, const std::function<void(const Results &)> &done);
 
     PreviewSession &m_session;
@@ -136,7 +126,6 @@ private:
     bool m_isListed = false;
     bool m_isLoaded = false;
     std::vector<SampleEntry> m_entries;
-    std::optional<Variations> m_variations;
     std::optional<SampleResult> m_deploymentResult;
 
     // What the current results are about.

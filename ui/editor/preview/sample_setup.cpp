@@ -80,7 +80,7 @@ bool hasStepsOrRules(const ConnectorConfig &connector)
 std::optional<authoring::SampleFormat> formatToOffer(const PreviewRun &run,
                                                      const PreviewSample &sample)
 {
-    if (sample.kind != PreviewSample::Kind::Content || sample.test || sample.isVariation)
+    if (sample.kind != PreviewSample::Kind::Content || sample.test || sample.original)
         return std::nullopt;
     const QByteArray start = sample.content.left(16 << 10);
     std::optional<authoring::SampleFormat> format = authoring::guessSampleFormat(start);

@@ -12,6 +12,7 @@
 #include <QHBoxLayout>
 #include <QStyleOptionToolButton>
 #include <QStylePainter>
+#include <QTextDocument>
 #include <QToolButton>
 
 namespace millrace::ui {
@@ -136,7 +137,10 @@ void SampleStatus::showEffect()
         || set.storedMessages().state() == StoredMessageCheck::State::Done;
     if (isKnown) {
         const EditReview review = set.review();
-        setStatusText(m_count, reviewCountText(review), reviewCountColor(review));
+        QStringList parts{reviewCountText(review), reviewExampleText(review)};
+        parts.removeAll(QString());
+        setStatusText(m_count, parts.join(u" · "_s).replace(u'&', u"&&"_s),
+                      reviewCountColor(review));
     } else {
         // The last result stays, in gray, so that the header does not move with each key.
         const bool willRun = m_session.previews().isOn(Previews::Option::AutoRun)
@@ -144,8 +148,9 @@ void SampleStatus::showEffect()
         setStatusText(m_count, willRun ? m_count->text() : tr("Review the edit"), Token::Text2);
     }
 
-    const QString description = tr("Review: %1").arg(m_count->text());
-    m_count->setToolTip(description);
+    const QString description = tr("Review: %1").arg(m_count->text().replace(u"&&"_s, u"&"_s));
+    m_count->setToolTip(Qt::mightBeRichText(description) ? Qt::convertFromPlainText(description)
+                                                         : description);
     m_count->setAccessibleName(description);
 }
 

@@ -140,6 +140,12 @@ void ScriptWorkbench::setPanePercentage(int percentage)
     shareHeightLater();
 }
 
+void ScriptWorkbench::setContentHeight(int height)
+{
+    if (std::exchange(m_contentHeight, height) != height)
+        shareHeightLater();
+}
+
 // The script's room only grows, so that the panes stay in place while the user goes through steps.
 void ScriptWorkbench::followScriptLength()
 {
@@ -162,18 +168,20 @@ void ScriptWorkbench::shareHeight()
     if (!m_pane->isVisible() || isScriptMaximized() || QSettings().contains(workbenchRowsKey))
         return;
 
-    // A form takes back what a short script has left to the preview.
     const int total = m_columns->height() + m_pane->height();
-    if (!m_editor || !m_editor->isVisible()) {
+    int wanted = m_contentHeight;
+    if (m_editor && m_editor->isVisible()) {
+        auto *area = m_editor->findChild<CodeArea *>();
+        wanted = m_columns->height() - area->viewport()->height()
+            + m_reservedLines * area->textHeight(0);
+    } else if (wanted == 0) {
+        // A form takes back what a short script has left to the preview.
         const int most = total * std::max(m_panePercentage, usualPanePercentage) / 100;
         if (m_pane->height() > most)
             m_rows->setSizes({total - most, most});
         return;
     }
 
-    auto *area = m_editor->findChild<CodeArea *>();
-    const int wanted = m_columns->height() - area->viewport()->height()
-        + m_reservedLines * area->textHeight(0);
     const int pane = std::clamp(total - wanted, total * m_panePercentage / 100,
                                 total * maxPanePercentage / 100);
     m_rows->setSizes({total - pane, pane});

@@ -53,6 +53,9 @@ public:
     /// Sets the preview's least share of the height. It also gets what a short script leaves.
     /// Neither applies once the user has chosen a share.
     void setPanePercentage(int percentage);
+    /// Sets the pixels that content without a script needs, so that the preview gets the rest. With
+    /// 0, the preview keeps its share.
+    void setContentHeight(int height);
 
     /// Returns whether the script has the whole page. That ends when another script is set.
     bool isScriptMaximized() const { return m_commands.maximize->isChecked(); }
@@ -107,6 +110,7 @@ private:
     bool m_showsContinue = false; ///< Whether the command that starts debugging has that icon.
     QSplitter *m_rows;
     int m_panePercentage = 0;
+    int m_contentHeight = 0;
     int m_reservedLines = 0; ///< For the longest script that has been shown of the current list.
     QSplitter *m_columns;
     PreviewPane *m_pane;

@@ -504,7 +504,9 @@ void ReviewPage::check(int count, RunPermission permission)
 QString ReviewPage::ruleForSelection() const
 {
     const EffectGroup *group = m_view->selection().group;
-    if (!group || m_channel.isEmpty() || group->effect.kind < MessageEffect::Kind::ContentChanges)
+    if (!group || m_channel.isEmpty()
+        || (group->effect.kind < MessageEffect::Kind::ContentChanges
+            && !harmsValue(group->effect.kind)))
         return {};
 
     const MessageEffect &effect = group->effect;

@@ -406,9 +406,9 @@ void SendDialog::takeShownSample()
     if (!session.samples().hasView() || !input || input->skipsSource || sample.lacksAttachments())
         return;
 
-    // A variation of a stored message is a real patient with invented data.
+    // A case of a stored message is a real patient with invented data.
     const MessageId stored = sample.message.messageId;
-    if (stored > 0 && sample.isVariation)
+    if (stored > 0 && sample.original)
         return;
 
     // The source map of a stored message would tie the new one to its batch and its sender.

@@ -5,6 +5,7 @@
 #include "engine/authoring/mapping/hl7_messages.h"
 #include "engine/base/literals.h"
 #include "ui/editor/steps/fhir_tree.h"
+#include "ui/editor/steps/x12_names.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -239,6 +240,28 @@ void describeHl7(SampleTree &tree, const QByteArray &content, const TreeOptions 
     }
 }
 
+// From the leaves up, gives each element the value of its components, and each segment its first
+// values, which tell one NM1 from another.
+void describeX12(SampleTree &tree)
+{
+    constexpr qsizetype valuesOfSegment = 4;
+    for (size_t at = tree.nodes.size(); at-- > 1;) {
+        ContentNode &node = tree.nodes[at];
+        const QString name = x12Name(node.name);
+        if (!name.isEmpty())
+            node.label = QString(node.label + u' ' + name).trimmed();
+
+        QStringList values;
+        for (const int child : node.children)
+            values << tree.nodes[size_t(child)].value.trimmed();
+        if (node.parent == 0)
+            values.removeAll(QString());
+        if (!values.isEmpty())
+            node.value = node.parent == 0 ? values.mid(0, valuesOfSegment).join(u' ')
+                                          : values.join(u':');
+    }
+}
+
 // Returns a tree with one of the rows. If there is none, the titles give it its columns.
 SampleTree csvRowTree(const SampleTree &all, const TreeOptions &options)
 {
@@ -317,6 +340,8 @@ void describeFormat(SampleTree &tree, const QByteArray &content, const TreeOptio
     if (tree.kind == Kind::Hl7)
         return describeHl7(tree, content, options);
 
+    if (options.format.records == RecordLayout::Segments)
+        describeX12(tree);
     if (tree.kind == Kind::Csv)
         tree = csvRowTree(tree, options);
     addFhirElements(tree,

@@ -87,7 +87,7 @@ StepPreview::StepPreview(Previews &previews, ChannelDocument &document, StepList
                          StepPane &step, MessageTrees &trees, QObject *parent)
     : QObject(parent), m_previews(previews), m_session(previews.session(document.id())),
       m_document(document), m_steps(steps), m_step(step), m_trees(trees),
-      m_workbench(new ScriptWorkbench(previews, document.id(), step.parentWidget()))
+      m_workbench(new ScriptWorkbench(previews, document.id(), steps.parentWidget()))
 {
     connect(&m_session, &PreviewSession::stateChanged, this, &StepPreview::showOutcomes);
     connect(&m_session, &PreviewSession::resultChanged, this, &StepPreview::offerFields);

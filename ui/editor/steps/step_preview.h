@@ -25,7 +25,7 @@ class StepPreview : public QObject
     Q_OBJECT
 
 public:
-    /// Puts a ScriptWorkbench around the parent of `step`, whose own parent must be a QSplitter.
+    /// Puts a ScriptWorkbench around the parent of `steps`, whose own parent must be a QSplitter.
     StepPreview(Previews &previews, ChannelDocument &document, StepListPane &steps, StepPane &step,
                 MessageTrees &trees, QObject *parent);
 

@@ -14,8 +14,10 @@
 #include "ui/common/widgets/pane_header.h"
 #include "ui/common/widgets/tab_order.h"
 #include "ui/common/widgets/text.h"
+#include "ui/editor/preview/previews.h"
 #include "ui/editor/preview/script_workbench.h"
 #include "ui/editor/problems/problem_list.h"
+#include "ui/editor/steps/cases/step_with_cases.h"
 #include "ui/editor/steps/mapping_table/table_editor.h"
 #include "ui/editor/steps/message_trees.h"
 #include "ui/editor/steps/sample_pane.h"
@@ -38,6 +40,8 @@ namespace millrace::ui {
 namespace {
 
 constexpr int checkDelay = 300; // Milliseconds after the last change.
+constexpr int tallFormHeight = 330; // What a form gets before the preview grows.
+constexpr int panePercentageBelowForm = 24; // Leaves the list six rows in a window of 720 pixels.
 constexpr int panePercentageBelowScript = 19; // Leaves it 30 lines in a window of 1080 pixels.
 const QString showTreesKey = u"steps/showTrees"_s;
 
@@ -83,7 +87,9 @@ StepsPage::StepsPage(std::shared_ptr<ChannelDocument> document,
     m_columns->setChildrenCollapsible(false);
     m_side->setChildrenCollapsible(false);
     m_side->addWidget(m_steps);
-    m_side->addWidget(m_step);
+    m_withCases = new StepWithCases(*m_step, previews.session(m_document->id()), *m_steps->header(),
+                                    this);
+    m_side->addWidget(m_withCases);
     m_side->setStretchFactor(1, 1);
     m_side->setMinimumWidth(scaled(400, this));
     m_columns->addWidget(m_side);
@@ -106,8 +112,9 @@ StepsPage::StepsPage(std::shared_ptr<ChannelDocument> document,
     m_step->form()->setInboundTree(m_trees->inbound());
     m_table = new TableEditor(*m_document, *m_steps, *m_trees, *m_preview->workbench()->pane(),
                               this);
+    m_table->attach(*m_step);
     m_steps->setStepCommands(QList{m_table->conditionCommand()} + m_step->commands());
-    for (QWidget *pane : QWidgetList{m_steps, m_step, m_sideTabs})
+    for (QWidget *pane : QWidgetList{m_steps, m_withCases, m_sideTabs})
         markAsPane(*pane);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -117,6 +124,7 @@ StepsPage::StepsPage(std::shared_ptr<ChannelDocument> document,
     addActions(m_step->commands());
     addActions(m_table->commands());
     addAction(m_showTrees);
+    addAction(m_withCases->command());
     addActions(m_preview->workbench()->commands());
     m_checkTimer.setSingleShot(true);
     m_checkTimer.setInterval(checkDelay);
@@ -264,6 +272,7 @@ void StepsPage::showStep()
 {
     m_step->show(m_list, m_steps->current(),
                  m_steps->hasForm() ? StepPane::Form::Shown : StepPane::Form::Hidden);
+    m_withCases->setStep(m_list, m_steps->current());
 }
 
 QString StepsPage::treesWidthKey() const
@@ -273,7 +282,7 @@ QString StepsPage::treesWidthKey() const
 
 int StepsPage::pairedTreeWidth() const
 {
-    return std::clamp(width() * 21 / 100, scaled(215, this), scaled(360, this));
+    return std::clamp(width() * 17 / 100, scaled(215, this), scaled(360, this));
 }
 
 bool StepsPage::hasScriptStep() const
@@ -284,15 +293,15 @@ bool StepsPage::hasScriptStep() const
     return !scripts.isEmpty();
 }
 
-// A script needs 80 columns, and some of the preview's height. This depends on the list and not on
+// A script needs 80 columns, and a form with its cases as much. This depends on the list and not on
 // the selected step, so that the panes stay in place while the user looks at the steps.
 void StepsPage::orientTrees()
 {
     const bool hasScript = hasScriptStep();
     m_preview->workbench()->setPanePercentage(hasScript ? panePercentageBelowScript
-                                                        : ScriptWorkbench::usualPanePercentage);
+                                                        : panePercentageBelowForm);
     const bool isNarrow = width() - 2 * pairedTreeWidth() < scaled(780, this);
-    m_trees->setOrientation(hasScript && isNarrow ? Qt::Vertical : Qt::Horizontal);
+    m_trees->setOrientation(isNarrow ? Qt::Vertical : Qt::Horizontal);
 }
 
 void StepsPage::arrangePanes()
@@ -323,9 +332,15 @@ QString StepsPage::listHeightKey() const
 int StepsPage::listHeightLimit() const
 {
     const int rows = height() < scaled(620, this) ? 4 : 5;
+    const int besideForm = height() * (100 - panePercentageBelowForm) / 100 - formHeight();
     const int usual = m_step->editor() ? std::max(m_steps->heightForRows(rows), height() * 16 / 100)
-                                       : height() * 38 / 100;
+                                       : std::max(m_steps->heightForRows(rows), besideForm);
     return QSettings().value(listHeightKey(), usual).toInt();
+}
+
+int StepsPage::formHeight() const
+{
+    return std::clamp(height() * 32 / 100, scaled(235, this), scaled(320, this));
 }
 
 // The list has the height of its rows, up to a limit. Without a form, it also fills the step's
@@ -339,6 +354,9 @@ void StepsPage::fitList()
     const int before = m_steps->height();
     const int limit = listHeightLimit();
     m_steps->setCrowded(m_step->editor() && m_steps->contentHeight() > limit);
+    m_preview->workbench()->setContentHeight(
+        hasScriptStep() ? 0
+                        : std::min(m_steps->contentHeight(), limit) + scaled(tallFormHeight, this));
     m_side->setSizes({std::min(m_steps->contentHeight(), limit), 1});
     if (m_steps->height() < before)
         m_steps->view()->scrollTo(m_steps->view()->currentIndex());
@@ -351,6 +369,7 @@ void StepsPage::showProblems()
         return;
     const std::vector<ChannelProblem> problems = m_problems.problemsOf(m_document->id());
     m_step->form()->setProblems(problems);
+    m_steps->offerVariables(problems);
 
     std::map<StepPath, QStringList> warnings;
     for (const ChannelProblem &problem : problems) {

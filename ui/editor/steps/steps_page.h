@@ -22,12 +22,14 @@ class MessageBar;
 class MessageTrees;
 class StepPane;
 class StepPreview;
+class StepWithCases;
 class TableEditor;
 class Previews;
 class ProblemList;
 
 /// The page that edits a channel's filters, transformers and response transformers. It shows a
-/// StepListPane above a StepPane and the preview, beside the MessageTrees or the reference.
+/// StepListPane above a StepPane with its cases and the preview, beside the MessageTrees or the
+/// reference.
 ///
 /// Steps are validated in the background and marked in the list. Save errors and conflicting
 /// changes appear in a message bar. The constructor's references must outlive the page. UI thread
@@ -77,6 +79,7 @@ private:
     void fitList();
     QString listHeightKey() const;
     int listHeightLimit() const;
+    int formHeight() const;
     void setList(const StepList &list);
     void documentChanged();
     void flush();
@@ -95,6 +98,7 @@ private:
     QToolButton *m_treesButton; ///< Brings the hidden trees back.
     StepListPane *m_steps;
     StepPane *m_step;
+    StepWithCases *m_withCases = nullptr;
     MessageTrees *m_trees;
     QWidget *m_sideTabs = nullptr; ///< The trees or the reference.
     QWidget *m_maximizeLink = nullptr;

@@ -18,7 +18,7 @@ struct TestOrigin
 {
     ChannelTest test = {};
     MessageId message = 0; ///< The stored message that supplies the input, or 0.
-    bool isCopyOfStored = false; ///< Whether the input is a variation or copy of a stored message.
+    bool isCopyOfStored = false; ///< Whether the input is a case or copy of a stored message.
 };
 /// Returns the sample that the preview of a channel shows.
 using ShownSampleLookup = std::function<TestOrigin(const ChannelId &)>;

@@ -2,12 +2,12 @@
 // Tests when a preview runs and which results count, with a service that answers on request, and
 // how marks follow edits.
 #include "engine/base/shared_promise.h"
+#include "engine/model/errors/stack_frames.h"
 #include "tests/support/need.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/preview_channel.h"
 #include "ui/common/code_editor/line_shift.h"
 #include "ui/common/document/channel_documents.h"
-#include "ui/common/viewer/stack_frames.h"
 #include "ui/editor/preview/content_changes.h"
 #include "ui/editor/preview/preview_session.h"
 #include "ui/editor/preview/previews.h"

@@ -155,6 +155,31 @@ QString changedValuesOf(const EditEffect &effect, const ChannelConfig &channel)
     return listOfNames(names);
 }
 
+// Returns text such as "PID-7 would become invalid", for a kind that harmsValue().
+QString harmedValuesOf(const EditEffect &effect, MessageEffect::Kind kind,
+                       const ChannelConfig &channel)
+{
+    QStringList names;
+    for (const EffectGroup &group : effect.groups) {
+        if (group.effect.kind == kind)
+            names << nameOfChange(group.effect, channel);
+    }
+    if (names.isEmpty())
+        return {};
+    return (kind == MessageEffect::Kind::BecomesEmpty ? EffectTr::tr("%1 would become empty")
+                                                      : EffectTr::tr("%1 would become invalid"))
+        .arg(listOfNames(names));
+}
+
+QString exampleValueText(const std::optional<QString> &value)
+{
+    constexpr qsizetype maxLength = 24;
+    const QString text = value.value_or(QString()).simplified();
+    if (text.isEmpty())
+        return EffectTr::tr("empty");
+    return text.size() > maxLength ? QString(text.left(maxLength) + u'…') : text;
+}
+
 QString messageCountsOf(const EditEffect &effect, const ChannelConfig &channel)
 {
     const int total = int(effect.total);
@@ -163,7 +188,11 @@ QString messageCountsOf(const EditEffect &effect, const ChannelConfig &channel)
 
     QStringList parts;
     for (const auto &[count, words, kind] : effectCounts(effect)) {
-        if (parts.isEmpty() && kind && isChangeOfValue(*kind)) {
+        if (kind && harmsValue(*kind)) {
+            parts << EffectTr::tr("%1 in %2 of %3")
+                         .arg(harmedValuesOf(effect, *kind, channel), grouped(count),
+                              grouped(total));
+        } else if (parts.isEmpty() && kind && isChangeOfValue(*kind)) {
             parts << EffectTr::tr("%1 would change in %2 of %3")
                          .arg(changedValuesOf(effect, channel), grouped(count), grouped(total));
         } else if (parts.isEmpty()) {
@@ -173,6 +202,10 @@ QString messageCountsOf(const EditEffect &effect, const ChannelConfig &channel)
             parts << grouped(count) + u' ' + translatedEffect(words);
         }
     }
+    // Each message is counted once, but a lost value must not hide an invalid one.
+    const QString invalid = harmedValuesOf(effect, MessageEffect::Kind::BecomesInvalid, channel);
+    if (!invalid.isEmpty() && effect.countOf(MessageEffect::Kind::BecomesInvalid) == 0)
+        parts << invalid;
     if (effect.isPartlyChecked() && effect.countOf(MessageEffect::Kind::PartlyChecked) == 0)
         parts << translatedEffect(u"partly checked"_s);
     return parts.join(u", "_s);
@@ -258,12 +291,17 @@ QString effectText(const MessageEffect &effect, const EditReview &review)
         .section(u'\n', 0, 0);
 }
 
+bool harmsValue(MessageEffect::Kind kind)
+{
+    return kind == MessageEffect::Kind::BecomesEmpty || kind == MessageEffect::Kind::BecomesInvalid;
+}
+
 Token effectColor(MessageEffect::Kind kind)
 {
     using enum MessageEffect::Kind;
-    if (kind <= NoLongerSent)
+    if (kind <= NoLongerSent || harmsValue(kind))
         return Token::Error;
-    if (kind <= DestinationGone || kind == PartlyChecked)
+    if (kind <= OtherEncoding || kind == PartlyChecked)
         return Token::Warning;
     return kind == Same ? Token::Text2 : Token::Text;
 }
@@ -304,6 +342,27 @@ QString reviewCountText(const EditReview &review, ReviewOf subject)
     if (parts.size() == 1 && counted.different() == 0 && review.unreachedEdits > 0)
         parts << EffectTr::tr("%n edit(s) not checked", nullptr, review.unreachedEdits);
     return parts.isEmpty() ? EffectTr::tr("No messages to check") : parts.join(u" · "_s);
+}
+
+QString reviewExampleText(const EditReview &review)
+{
+    const EditEffect counted = countedEffect(review.effect, ReviewOf::Edit);
+    const MessageEffect::Kind kind = counted.worstKind();
+    if (isMaskOn() || !(harmsValue(kind) || kind == MessageEffect::Kind::ContentChanges))
+        return {};
+
+    const MessageEffect &worst = counted.groups.front().effect;
+    for (const ReviewedMessage &message : review.effect.messages) {
+        for (const TestDifference &each : message.differences) {
+            const bool isLost = each.actual.value_or(QString()).isEmpty();
+            const bool fits = each.part == worst.part && effectField(each) == worst.field
+                && (isLost || kind != MessageEffect::Kind::BecomesEmpty);
+            if (fits && !worst.field.isEmpty() && message.has(worst))
+                return u"%1: %2 → %3"_s.arg(worst.field, exampleValueText(each.expected),
+                                            exampleValueText(each.actual));
+        }
+    }
+    return {};
 }
 
 Token reviewCountColor(const EditReview &review)

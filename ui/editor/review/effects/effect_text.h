@@ -20,6 +20,8 @@ QString fieldLabelIn(const QString &part, const QString &field, const ChannelCon
 
 /// Returns a title such as "Would now fail at D1 Lab" or "D1 Lab: OBX-6 Units would change".
 QString effectText(const MessageEffect &effect, const EditReview &review);
+/// Returns whether a field becomes empty or invalid.
+bool harmsValue(MessageEffect::Kind kind);
 /// Returns the color that says how serious an effect is.
 Token effectColor(MessageEffect::Kind kind);
 /// Returns text such as "too large".
@@ -30,6 +32,9 @@ enum class ReviewOf { Edit, DeployedEdit, UneditedChannel };
 /// Returns text such as "12 of 200 messages would now fail, 151 would change" or "PID-7 would
 /// change in 48 of 64". Settings are named without a count.
 QString reviewCountText(const EditReview &review, ReviewOf subject = ReviewOf::Edit);
+/// Returns one value before and after, such as "PID-7: 19440211 → 19441502", if the worst effect is
+/// on the values that a destination gets. Returns an empty string otherwise, and while Mask is on.
+QString reviewExampleText(const EditReview &review);
 Token reviewCountColor(const EditReview &review);
 /// Returns a sentence for each reason why a deployment stops, the worst first.
 QStringList objectionsTo(const EditReview &review);

@@ -18,6 +18,7 @@
 #include <QCoreApplication>
 #include <QJsonArray>
 #include <QJsonDocument>
+#include <QRegularExpression>
 
 namespace millrace::ui {
 
@@ -86,7 +87,7 @@ QString repetitionMark(const mapping::Assignment &assignment, const mapping::Tab
 }
 
 // Returns `text` with the escape sequences that it gets in an HL7 target, and with the usual
-// delimiters between its parts. See Mapping.plain() in functions.js for the marks.
+// delimiters between its parts. See MappingTable.plain() in functions.js for the marks.
 QString writtenText(QString text, const mapping::Assignment &assignment,
                     const mapping::Table &table)
 {
@@ -115,8 +116,10 @@ QString resultText(const LineValues &line, const mapping::Assignment &assignment
     QStringList texts;
     for (const QString &value : line.values) {
         const QJsonValue json = QJsonDocument::fromJson('[' + value.toUtf8() + ']')[0];
+        // A number whose digits a double would change is an object, until the message is written.
+        static const QRegularExpression exactNumber(uR"re(^\{digits: "(.*)"\}$)re"_s);
         const QString text = json.isString() ? writtenText(json.toString(), assignment, table)
-                                             : value;
+                                             : QString(value).replace(exactNumber, uR"(\1)"_s);
         texts << (text.isEmpty() ? u"''"_s : mask.value(text));
     }
     if (line.count > line.values.size())
@@ -161,6 +164,18 @@ const LineValues *lastValues(const ValuesOfSteps &values, const StepPath &path, 
         }
     }
     return last;
+}
+
+// Returns the table's zone if a time has got its offset from that, and else an empty string.
+QString zoneUsedBy(const mapping::Row &row, const ValuesOfSteps &values)
+{
+    const LineValues *zones = lastValues(values, row.position, u"usedZone"_s);
+    for (const QString &value : zones ? zones->values : QStringList()) {
+        const QString zone = QJsonDocument::fromJson('[' + value.toUtf8() + ']')[0].toString();
+        if (!zone.isEmpty())
+            return zone;
+    }
+    return {};
 }
 
 // Returns how often a generated loop ran its rows.
@@ -244,6 +259,8 @@ void addResultsOf(const mapping::Row &row, int passes, const mapping::Table &tab
         const LineValues *kept = lastValues(values, row.position, u"keptValue"_s);
         text = writtenValuesText(row, std::max(0, passes - (kept ? kept->count : 0)),
                                  earlier != outcomes.end(), table, values, mask);
+        if (const QString zone = zoneUsedBy(row, values); !zone.isEmpty())
+            text = RowResults::tr("%1 (zone %2)").arg(text, zone);
         if (countsSegments && passes == 0)
             text = RowResults::tr("%n segments", nullptr, 0);
         if (kept) {
@@ -276,10 +293,7 @@ void addRowWarnings(const std::vector<mapping::Row> &rows, const mapping::Table 
             || outcome->second.color != Token::Good)
             continue;
 
-        QString target = targetText(*assignment, table);
-        if (table.targetFormat().kind == mapping::Format::Kind::Xml
-            && !row.step.string("script").section(u'\n', 0, 0).contains(target))
-            target = targetText(*assignment, withFormerIndexes(table));
+        const QString target = targetText(*assignment, table);
         for (const Diagnostic &warning : warnings) {
             if (warning.variant == "row" && warning.arguments.value(0) == target) {
                 outcome->second.color = Token::Warning;
@@ -329,6 +343,30 @@ std::optional<QStringList> valuesOfPlainRule(const PropertyTree &rule, const Pre
 }
 
 } // namespace
+
+QString resultOfRow(const mapping::Table &table, const StepPath &path, const PreviewRun &run,
+                    size_t element, const PreviewMask &mask)
+{
+    const OutcomeText ofStep = outcomeText(run, element, mask);
+    const mapping::Row *row = rowAt(table, rowOfStep(table, path));
+    if (!row || std::holds_alternative<mapping::Script>(row->content))
+        return ofStep.text;
+
+    ScriptPosition transformer = run.result.elements[element].position;
+    transformer.location.index -= path.front();
+    std::map<StepPath, OutcomeText> outcomes{{{path.front()}, ofStep}};
+    addRowResults(outcomes, table, run, transformer, mask);
+    const OutcomeText &own = outcomes[path];
+    if (own.text == RowResults::tr("Copied"))
+        return path.size() == 1 && !ofStep.value.isEmpty() ? ofStep.value : ofStep.text;
+    return own.value.isEmpty() ? own.text : own.value;
+}
+
+StepPath stepAtScriptLine(const mapping::Row &row, int line)
+{
+    const std::map<int, StepPath> steps = stepsByLine(row.step, row.position);
+    return std::prev(steps.upper_bound(line))->second;
+}
 
 void addTestedValues(OutcomeText &outcome, const PropertyTree &step, const StepList &list,
                      const PreviewRun &run, const ScriptPosition &position, const PreviewMask &mask)

@@ -11,6 +11,15 @@ namespace millrace::ui {
 void addRowResults(std::map<StepPath, OutcomeText> &outcomes, const mapping::Table &table,
                    const PreviewRun &run, ScriptPosition transformer, const PreviewMask &mask);
 
+/// Returns the value that the step at `path` has written in `run`, or else what the top-level step
+/// around it has changed. That is `element` of PreviewResult::elements. Cannot fail. UI thread
+/// only.
+QString resultOfRow(const mapping::Table &table, const StepPath &path, const PreviewRun &run,
+                    size_t element, const PreviewMask &mask);
+
+/// Returns the step in the top-level `row` that has `line` of its generated script. Reentrant.
+StepPath stepAtScriptLine(const mapping::Row &row, int line);
+
 /// Adds to `outcome` which values the Rule Builder or Destination Set Filter `step` has tested, if
 /// that is known. It is at `position` in `list`. Cannot fail. UI thread only.
 void addTestedValues(OutcomeText &outcome, const PropertyTree &step, const StepList &list,

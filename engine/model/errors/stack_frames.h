@@ -5,7 +5,7 @@
 
 #include <vector>
 
-namespace millrace::ui {
+namespace millrace {
 
 /// A frame of a stack trace that lies in the user's code.
 struct StackFrame
@@ -19,4 +19,4 @@ struct StackFrame
 /// script that failed. Other text has none. Thread-safe.
 std::vector<StackFrame> stackFrames(const QString &error, CodeContext context);
 
-} // namespace millrace::ui
+} // namespace millrace

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/common/viewer/stack_frames.h"
+#include "engine/model/errors/stack_frames.h"
 
 #include "engine/base/literals.h"
 
 #include <QRegularExpression>
 
-namespace millrace::ui {
+namespace millrace {
 
 std::vector<StackFrame> stackFrames(const QString &error, CodeContext context)
 {
@@ -30,4 +30,4 @@ std::vector<StackFrame> stackFrames(const QString &error, CodeContext context)
     return frames;
 }
 
-} // namespace millrace::ui
+} // namespace millrace
