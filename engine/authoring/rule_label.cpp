@@ -136,6 +136,11 @@ QString conditionLabelOf(const PropertyTree &step)
     if (mapping::refusedText(code) != code)
         return mapping::refusedText(code).simplified();
 
+    // The comment at the start of generated code no longer describes it once it has been edited.
+    if (code.startsWith(u"(function") && step.trimmed("condition") == u"EQUALS"
+        && mapping::comparedValuesOf(step) == QStringList(u"true"_s))
+        return u"JavaScript"_s;
+
     QString field = positionLabel(code);
     mapping::FieldTest test = mapping::FieldTest::ofBuilder({}, step);
     const QByteArray condition = step.value("condition", "EXISTS").trimmed();

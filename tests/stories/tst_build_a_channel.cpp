@@ -109,20 +109,17 @@ void tst_BuildAChannel::filterAdmissions()
     QVERIFY(m_person->chooseBuiltInSample(u"A01, admission"_s));
     QVERIFY(m_person->see("sampleTree"));
     QVERIFY(dragField(u"MSH.9.2"_s));
-    QVERIFY(m_person->choose("step.condition", u"Equals"_s));
-    auto *values = m_person->see<QTableWidget>("step.values");
+    QVERIFY(m_person->choose("conditionOperator", u"is"_s));
+    QVERIFY(m_person->write("conditionValues", u"A04"_s));
     m_person->press(Qt::Key_S, Qt::ControlModifier);
     QVERIFY(waitForIdle() && !m_person->find("editorSave")->isEnabled());
-    QVERIFY(m_person->clickItem(values, values->model()->index(0, 0)));
-    m_person->type(u"'A01'"_s);
+    QVERIFY(m_person->write("conditionValues", u"A01"_s));
     QVERIFY(m_person->see("editorSave")->isEnabled());
-    m_person->press(Qt::Key_S, Qt::ControlModifier); // The cell is still being edited.
+    m_person->press(Qt::Key_S, Qt::ControlModifier); // The box is still being edited.
     QVERIFY(waitForIdle());
     const ChannelService &channels = m_workspace->engine().channels();
     QVERIFY(writeProperties(channels.channelConfig(m_person->page()->location().subject)->document)
                 .contains("A01"));
-    QVERIFY(
-        SimulatedUser::expect(u"the value"_s, [&] { return values->model()->rowCount() == 2; }));
     m_person->keepScreen("build-5-filter");
 }
 

@@ -199,7 +199,7 @@ void tst_FortyEdits::editFilterAndScripts()
 {
     QVERIFY(m_person->openSection({u"Source"_s, u"Filter"_s}));
     QVERIFY(isStep(m_person->chooseFromMenu("stepsAdd", {u"Rule Builder"_s})));
-    QVERIFY(isStep(m_person->write("step.field", u"msg['MSH']['MSH.9']['MSH.9.2'].toString()"_s)));
+    QVERIFY(isStep(m_person->write("conditionSubject", u"MSH-9.2 is not empty"_s)));
     QVERIFY(m_person->chooseFromMenu("sampleType", {u"Edit the template as text"_s}));
     QVERIFY(m_person->click("sampleText"));
     m_person->press(Qt::Key_End, Qt::ControlModifier);

@@ -348,6 +348,7 @@ void ConditionForm::placeRow(const Row &row)
     subject->addWidget(row.subject, 1);
     connect(row.subject, &QObject::destroyed, subject, &QObject::deleteLater);
     m_grid->addLayout(subject, line, first, 1, 3 - first);
+    row.test->setMinimumWidth(scaled(100, this));
     m_grid->addWidget(row.test, line, 3);
     m_grid->removeWidget(row.remove ? row.remove : m_addSelection);
     m_grid->addWidget(row.remove ? row.remove : m_addSelection, line, 4);

@@ -194,7 +194,8 @@ void StepForm::build(StepKind kind)
     m_grid->setContentsMargins(scaled(16, this), scaled(8, this), scaled(16, this), 0);
     m_grid->setHorizontalSpacing(scaled(12, this));
     m_grid->setVerticalSpacing(scaled(2, this));
-    m_grid->setColumnMinimumWidth(0, scaled(labelWidth, this));
+    if (kind != StepKind::RuleBuilder && kind != StepKind::DestinationSetFilter)
+        m_grid->setColumnMinimumWidth(0, scaled(labelWidth, this)); // Pickers need that room.
     m_grid->setColumnStretch(1, 1);
     const std::vector<StepField> all = stepFields(kind, m_list.part);
     const bool isScript = !all.empty() && all.front().input == StepField::Input::Script;
@@ -263,7 +264,8 @@ void StepForm::addRow(const StepField &field)
     connect(row.input, &StepInput::entered, this, [this, input = row.input] {
         m_entered = input;
         const StepField &own = input->field();
-        m_help->setText(own.help.isEmpty() ? QString() : u"%1: %2"_s.arg(own.label, own.help));
+        const bool needsLabel = !own.help.isEmpty() && own.input != StepField::Input::Condition;
+        m_help->setText(needsLabel ? u"%1: %2"_s.arg(own.label, own.help) : own.help);
     });
     connect(row.input, &StepInput::left, this, [this, location] { finishInput(location); });
 }
@@ -415,7 +417,7 @@ void StepForm::refresh()
         if (!isTypingStoredField(*row.input, *shown))
             row.input->read(*shown, m_document.channel());
         if (row.input->field().path == "sameItem")
-            row.label->setText(tr("Test the same %1?").arg(shown->string("sharedItem")));
+            row.label->setText(tr("Same %1?").arg(shown->string("sharedItem")));
         const bool isVisible = isInForm(row.input->field(), *shown);
         row.label->setVisible(isVisible);
         row.input->setVisible(isVisible);

@@ -233,6 +233,7 @@ private:
         settle();
         if (QWidget *completions = QApplication::activePopupWidget())
             completions->close();
+        activate();
         box->clearFocus();
         steps().view()->setFocus();
         settle();

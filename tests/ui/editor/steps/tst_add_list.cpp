@@ -113,6 +113,16 @@ private Q_SLOTS:
         QVERIFY(m_editor->document().tree() == unchanged);
     }
 
+    void theTextOfARejectionStaysOneField()
+    {
+        startWithResponse("Auto-generate (After source transformer)");
+        add(u"reject"_s);
+        QString script =
+            stepElement(m_editor->document().tree(), transformer, {0})->string("script");
+        m_editor->setScript(script.replace(u"The patient ID is missing"_s, u"a|b $c #if"_s));
+        QCOMPARE(outcomes({withoutId}).front(), u"MSA|AR|1|a\\F\\b $c #if -> "_s);
+    }
+
     void rejectSaysWhyItCannotKeepTheOtherReplies()
     {
         for (const auto &[response, waits] : {std::pair("d1", "true"),

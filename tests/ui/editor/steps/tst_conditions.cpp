@@ -191,6 +191,7 @@ private Q_SLOTS:
         m_editor->typeField(u"OBX-2 where OBX-3.1 is not PDF and OBX-5 exists"_s);
         m_editor->pick(u"every"_s, "conditionQuantifier");
         keepScreen("where");
+        QCOMPARE(m_editor->picker<QLineEdit>("conditionSubject")->text(), u"OBX-2"_s);
         m_editor->typeValues(u"NM, ${none}"_s);
         QCOMPARE(
             m_editor->labels().front(),
@@ -456,6 +457,7 @@ any flag is "HH")x"_s);
         m_editor->start(filter, sample,
                         [&](PropertyTree &tree) { insertSteps(tree, filter, {0}, {rule}); });
         QVERIFY(!fieldRuleOf(rule) && m_editor->shows("step.field"));
+        QCOMPARE(m_editor->labels().front(), u"JavaScript"_s);
         QCOMPARE(verdicts({header + "OBX||||||10\\S\\9/L", header + "OBX||||||10^9/L"}), "--");
     }
 
@@ -717,7 +719,10 @@ any flag is "HH")x"_s);
                 break;
             }
         }
+        m_editor->find<QDialog>("templateValuesDialog")->accept();
         StepsEditor::settle();
+        m_editor->activate();
+        QCOMPARE(output().simplified().replace(' ', ""), json("{'n':'','text':''}"));
         m_editor->typeRow(u"n"_s, u"PV1-1"_s);
         m_editor->typeRow(u"text"_s, u"PV1-1"_s);
         QCOMPARE(output().simplified().replace(' ', ""), json("{'n':1,'text':'1'}"));

@@ -346,7 +346,7 @@ private Q_SLOTS:
         QVERIFY(find("stepsEmpty")->isVisible());
         QVERIFY(!m_page->findChild<StepPane *>()->isVisible());
         QAction *mapper = nullptr;
-        for (QAction *action : find<QMenu>("stepsAddMenu")->actions().last()->menu()->actions()) {
+        for (QAction *action : find<QMenu>("stepsAddMenu")->findChildren<QAction *>()) {
             if (action->text() == u"Mapper"_s)
                 mapper = action;
         }
@@ -409,7 +409,6 @@ private Q_SLOTS:
         open(sourceFilter);
         auto *values = find<QTableWidget>("step.values");
         auto *problem = find<ErrorLine>("step.values.problem");
-        auto *quotes = find<LinkButton>("step.values.quotes");
         values->setFocus();
         int rows = 1;
         for (const char *text : {"'A04'", "=ADT^A01"}) {
@@ -432,19 +431,8 @@ private Q_SLOTS:
             return one.is("unquoted-text"_code) && !one.isError();
         }));
         shoot("quotes");
-        QTest::mouseClick(quotes, Qt::LeftButton);
-        QCOMPARE(element(sourceFilter, {0}).child("values")->children[0].text, QByteArray("'A04'"));
-        QCOMPARE(element(sourceFilter, {0}).child("values")->children[1].text,
-                 QByteArray("'ADT^A01'"));
-        QVERIFY(problem->text().contains(u"is one component") && !quotes->isVisible());
-        m_document->undoStack()->undo();
-        QCOMPARE(element(sourceFilter, {0}).child("values")->children[1].text,
-                 QByteArray("ADT^A01"));
-        QVERIFY(waitForIdle());
-        QVERIFY(problem->isVisible() && quotes->isVisible());
 
-        // Invalid JavaScript is reported immediately, with an offer to quote it if it looks like
-        // text.
+        // Invalid JavaScript is reported immediately.
         setSteps(sourceFilter,
                  {step(StepKind::RuleBuilder, StepPart::Filter,
                        {{"field", "msg"}, {"condition", "EQUALS"}})});
@@ -459,19 +447,15 @@ private Q_SLOTS:
             QTest::keyClicks(editor, text);
             QTest::keyClick(editor, Qt::Key_Return);
             problem = find<ErrorLine>("step.values.problem");
-            quotes = find<LinkButton>("step.values.quotes");
         };
         enter(u"=Dr. O'Brien"_s);
         QVERIFY(waitForIdle());
-        QVERIFY(values->property("invalid").toBool() && problem->isVisible()
-                && quotes->isVisible());
+        QVERIFY(values->property("invalid").toBool() && problem->isVisible());
         shoot("quotes-syntax");
-        QTest::mouseClick(quotes, Qt::LeftButton);
-        QCOMPARE(element(sourceFilter, {0}).value("values/string"), QByteArray("'Dr. O\\'Brien'"));
-        QVERIFY(!values->property("invalid").toBool() && !quotes->isVisible());
-        enter(u"msg['PID'"_s);
+        enter(u"Dr. O'Brien"_s);
         QVERIFY(waitForIdle());
-        QVERIFY(problem->isVisible() && !quotes->isVisible());
+        QCOMPARE(element(sourceFilter, {0}).value("values/string"), QByteArray("'Dr. O\\'Brien'"));
+        QVERIFY(!values->property("invalid").toBool());
     }
 
     void reportsUnquotedMapping()
@@ -485,9 +469,6 @@ private Q_SLOTS:
         QVERIFY(waitForIdle());
         QVERIFY(problem->isVisible());
         QVERIFY(!find<ErrorLine>("step.mapping.problem")->isVisible());
-        QTest::mouseClick(find<LinkButton>("step.defaultValue.quotes"), Qt::LeftButton);
-        QCOMPARE(element(sourceTransformer, {0}).value("defaultValue"), QByteArray("'unknown'"));
-        QVERIFY(!problem->isVisible());
     }
 
     void listsOfAStepGrowAndShrink()

@@ -1,4 +1,4 @@
-<channel><sourceConnector><filter><elements>
+<saved><sourceConnector><filter><elements>
 <com.mirth.connect.plugins.rulebuilder.RuleBuilderRule version="4.5.2">
           <name></name>
           <sequenceNumber>0</sequenceNumber>
@@ -339,4 +339,4 @@
             <string>true</string>
           </values>
         </com.mirth.connect.plugins.rulebuilder.RuleBuilderRule>
-</elements></filter></sourceConnector></channel>
+</elements></filter></sourceConnector></saved>
