@@ -10,6 +10,7 @@
 #include "ui/editor/steps/step_list_model.h"
 #include "ui/shell/page_panes.h"
 
+#include <QDialog>
 #include <QScrollArea>
 #include <QScrollBar>
 #include <QTabBar>
@@ -263,6 +264,7 @@ private Q_SLOTS:
         QVERIFY(m_person->chooseFromMenu("outboundType", {u"JSON"_s}));
         QVERIFY(m_person->chooseFromMenu("outboundTake",
                                          {u"A synthetic message"_s, u"FHIR Patient"_s}));
+        m_person->see<QDialog>("templateValuesDialog")->accept();
         QVERIFY(m_person->see("outboundTree") && m_person->see("sampleTree"));
         m_person->keepScreen("room-4-trees");
         QCOMPARE(m_person->editor()->width(), wide); // One tree is above the other.
@@ -272,7 +274,7 @@ private Q_SLOTS:
         QCOMPARE(m_person->editor()->width(), wide);
         m_person->keepScreen("room-4-collapsed");
         QVERIFY(m_person->click("outboundCollapse"));
-        QCOMPARE(m_person->editor()->width(), m_person->page()->width());
+        QCOMPARE(m_person->see("stepWithCases")->width(), m_person->page()->width());
         QVERIFY(m_person->click("stepsShowTrees") && m_person->click("sampleCollapse"));
         QVERIFY(m_person->see("outboundTree") && m_person->see("sampleTree"));
 

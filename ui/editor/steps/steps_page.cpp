@@ -250,6 +250,7 @@ void StepsPage::connectPanes()
     connect(m_trees, &MessageTrees::hideRequested, m_showTrees, &QAction::toggle);
     ScriptWorkbench *workbench = m_preview->workbench();
     connect(workbench, &ScriptWorkbench::maximizedChanged, this, [this] {
+        m_withCases->setMaximized(m_preview->workbench()->isScriptMaximized());
         arrangePanes();
         fitList();
     });

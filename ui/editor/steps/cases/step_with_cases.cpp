@@ -67,12 +67,18 @@ void StepWithCases::setStep(const StepList &list, const StepPath &path)
     arrange();
 }
 
+void StepWithCases::setMaximized(bool isMaximized)
+{
+    m_isMaximized = isMaximized;
+    arrange();
+}
+
 // The pane does not wait for results, so that the form keeps its width from step to step.
 void StepWithCases::arrange()
 {
     const int needed = scaled(m_step.editor() ? widthOfStepScript : widthOfStepForm, this);
     const bool hasRoom = width() >= needed + scaled(narrowestCases, this);
-    const bool isShown = m_hasStep && m_isWanted.value_or(hasRoom);
+    const bool isShown = m_hasStep && !m_isMaximized && m_isWanted.value_or(hasRoom);
     m_pane->setVisible(isShown);
     m_command->setEnabled(m_hasStep);
     m_command->setChecked(isShown);

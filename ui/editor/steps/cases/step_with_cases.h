@@ -31,6 +31,8 @@ public:
 
     /// Sets the selected step, whose path may be empty.
     void setStep(const StepList &list, const StepPath &path);
+    /// Hides the cases while a script has the whole page.
+    void setMaximized(bool isMaximized);
     /// Returns the checkable command that shows the cases. Its objectName() is its ID.
     QAction *command() const { return m_command; }
 
@@ -50,6 +52,7 @@ private:
     LinkButton *m_link;
     std::optional<bool> m_isWanted; ///< Set once the user has chosen.
     bool m_hasStep = false;
+    bool m_isMaximized = false;
     bool m_isResized = false; ///< Whether the user has moved the divider.
 };
 
