@@ -30,7 +30,7 @@ set(MILLRACE_SLOW_TESTS
     tst_frame_commands tst_frame_focus tst_generated_conditions
     tst_frame_look tst_generated_filters tst_german tst_main_window tst_message_actions
     tst_message_workflows tst_messages_page tst_search_field
-    tst_one_receiver tst_pane_contents tst_pdf_view tst_steps_page
+    tst_one_receiver tst_pane_contents tst_pdf_view tst_steps_page tst_cases_pane
     tst_workbench tst_commands_follow_the_selection
     tst_edits_meet_changes tst_every_connector tst_first_day
     # The golden cases once more
