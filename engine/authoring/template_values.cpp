@@ -15,7 +15,8 @@ namespace {
 bool isPartOfShape(const QString &name)
 {
     static const QRegularExpression shape(
-        uR"(\A(MSH-[12]\z|(ISA|GS|ST|SE|GE|IEA)(\[\d+\])?-)|/@(xmlns\b|xsi:))"_s);
+        uR"(\A(MSH-[12]\z|(SE|GE|IEA)(\[\d+\])?-|ISA-(9|1[0136])\b|GS-[4-6]\b|ST(\[\d+\])?-2\b))"
+        R"(|/@(xmlns\b|xsi:))"_s);
     return name.contains(shape);
 }
 
@@ -23,7 +24,7 @@ bool describesMessage(const QString &name)
 {
     static const QRegularExpression description(
         uR"(\A(MSH-([3-69]|1[1258]|16|21)\b|EVN-1\z|\$\.(type|messageType|version)\z)"
-        R"(|/[^/]+/@(type|version)\z)|\.resourceType\z)"_s);
+        R"(|ISA-(?![24]\b)|(GS|ST)(\[\d+\])?-|/[^/]+/@(type|version)\z)|\.resourceType\z)"_s);
     return name.contains(description);
 }
 
@@ -74,7 +75,9 @@ std::vector<TemplateValue> templateValues(const QByteArray &example, const TextF
 
         TemplateValue value{field.name(), field.value, describesMessage(field.name()),
                             field.range.start, field.range.end};
-        if (isJson && field.value.startsWith(u'"')) {
+        if (field.name().startsWith(u"ISA-")) {
+            value.blank = QByteArray(value.end - value.start, ' '); // Its widths are fixed.
+        } else if (isJson && field.value.startsWith(u'"')) {
             value.blank = "\"\"";
         } else if (isJson) {
             value.blank = field.value.endsWith(u'e') ? "false" : "0";

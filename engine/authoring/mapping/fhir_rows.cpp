@@ -48,7 +48,7 @@ public:
     {
         const QString code = QString::number(first);
         add(prefix + u"code"_s, code, {{Conversion::Kind::Trim}});
-        add(prefix + u"display"_s, QString::number(first + 1), {}, {has(code)});
+        add(prefix + u"display"_s, QString::number(first + 1));
         add(prefix + u"system"_s, QString::number(first + 2), {codingSystems()}, {has(code)});
     }
 
@@ -91,6 +91,8 @@ public:
     void addAddress()
     {
         add(u"line[0]"_s, u"1.1"_s);
+        add(u"line[0]"_s, {part(u"1.3"_s), part(u"1.2"_s)}, {}, {lacks(u"1.1"_s)}).separator =
+            u" "_s;
         add(u"line[1]"_s, u"2"_s);
         add(u"city"_s, u"3"_s);
         add(u"district"_s, u"9.1"_s);
@@ -110,13 +112,15 @@ public:
         number.insert(number.end(), {text(u"ext."_s), part(u"8"_s)});
         add(u"value"_s, number, {}, {has(u"7"_s), has(u"8"_s)}).separator = u" "_s;
         add(u"system"_s, u"3"_s,
-            {listedCodes(u"FX=fax BP=pager Internet=email"_s),
+            {listedCodes(u"FX=fax BP=pager"_s),
              {.kind = Conversion::Kind::Default, .fallback = u"phone"_s}},
             {has({})});
 
         const std::vector isEmail{has(u"4"_s), lacks(u"1"_s), lacks(u"7"_s), lacks(u"12"_s)};
         add(u"value"_s, u"4"_s, {}, isEmail);
         add(u"system"_s, {text(u"email"_s)}, {}, isEmail);
+        add(u"system"_s, {text(u"email"_s)}, {},
+            {test(u"1"_s, ConditionTest::Contains, {u"@"_s}), lacks(u"7"_s)});
     }
 
     // `unit` is a coded value.
@@ -124,6 +128,9 @@ public:
     {
         const FhirGroup own(unit, {});
         add(prefix + u"unit"_s, {own.part(u"1"_s)}, {}, conditions);
+        std::vector<Condition> hasOnlyText = conditions;
+        hasOnlyText.push_back(own.lacks(u"1"_s));
+        add(prefix + u"unit"_s, {own.part(u"2"_s)}, {}, hasOnlyText);
         conditions.insert(conditions.end(), {own.is(u"3"_s, {u"UCUM"_s}), own.has(u"1"_s)});
         add(prefix + u"code"_s, {own.part(u"1"_s)}, {{Conversion::Kind::Trim}}, conditions);
         add(prefix + u"system"_s, {text(u"http://unitsofmeasure.org"_s)}, {}, conditions);
@@ -157,15 +164,19 @@ public:
                 {type.is({}, {u"NM"_s, u"SN"_s}), has({}), lacks(u"3"_s)});
 
         const std::vector isRange{isStructured, is(u"3"_s, {u"-"_s}), is(u"1"_s, {{}, u"="_s})};
+        const FhirGroup own(unit, {});
         for (const auto &[bound, at] :
              {std::pair(u"low"_s, u"2"_s), std::pair(u"high"_s, u"4"_s)}) {
             add(u"valueRange.%1.value"_s.arg(bound), at, number, isRange);
-            add(u"valueRange.%1.unit"_s.arg(bound), {FhirGroup(unit, {}).part(u"1"_s)}, {},
-                isRange);
+            for (const QString &name : {u"2"_s, u"1"_s}) {
+                std::vector<Condition> hasUnit = isRange;
+                hasUnit.push_back(own.has(name));
+                add(u"valueRange.%1.unit"_s.arg(bound), {own.part(name)}, {}, hasUnit);
+            }
         }
         // A titer or a grade such as 2+ stays a text, with its unit.
         std::vector<Source> words{part(u"1"_s), part(u"2"_s), part(u"3"_s), part(u"4"_s),
-                                  FhirGroup(unit, {}).part(u"1"_s)};
+                                  own.part(u"1"_s)};
         const Condition isNoRange = test({}, ConditionTest::MatchesNone,
                                          {uR"(^=?\^[^^]*\^-(\^|$))"_s});
         add(u"valueString"_s, words, {}, {isStructured, has(u"3"_s), isNoRange}).separator = u" "_s;

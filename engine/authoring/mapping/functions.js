@@ -149,7 +149,9 @@ MappingTable.each = function(text, problem, convert, otherwise, isCode) {
         var converted = repetition === '' ? '' : convert(repetition);
         if (converted !== undefined)
             return converted;
-        if (otherwise === MappingTable.keep || repetition === '""' || repetition.trim() === '')
+        // A table can give HL7's null a code, but no other conversion changes it.
+        var isNull = repetition === '""' || repetition.trim() === '';
+        if (otherwise === MappingTable.keep || (isNull && (otherwise === undefined || !isCode)))
             return repetition;
         if (otherwise === undefined)
             MappingTable.refuse('unconverted-value', 'A value ' + problem + '.', isCode && MappingTable.plain(repetition));

@@ -12,10 +12,10 @@
 #include "engine/authoring/mapping/script_text.h"
 #include "engine/base/literals.h"
 #include "engine/model/config/hidden_steps.h"
+#include "engine/text/java/java_time_zone.h"
 
 #include <QCryptographicHash>
 #include <QRegularExpression>
-#include <QTimeZone>
 
 #include <algorithm>
 #include <map>
@@ -121,7 +121,7 @@ QStringList setupStatements(const Table &table)
         && table.outbound.kind != Format::Kind::Hl7)
         statements << u"MappingTable.readAsPlainText();"_s;
     if (!table.zone.isEmpty() || needsZone(table.rows)) {
-        const QString zone = table.zone.isEmpty() ? QString::fromUtf8(QTimeZone::systemTimeZoneId())
+        const QString zone = table.zone.isEmpty() ? QString::fromUtf8(defaultTimeZoneId())
                                                   : table.zone;
         statements << u"MappingTable.zone = %1;"_s.arg(literal(zone));
     }
@@ -374,7 +374,7 @@ Result<void> addHelperSteps(std::vector<PropertyTree> &steps, const Table &table
 {
     static const QRegularExpression keepsDigits(
         uR"(MappingTable\.decimal\(|MappingTable\.row = .*\nMappingTable\.outbound\.paste\()"_s);
-    if (!table.zone.isEmpty() && !QTimeZone::isTimeZoneIdAvailable(table.zone.toUtf8())) {
+    if (!table.zone.isEmpty() && !javaTimeZone(table.zone.toUtf8()).isValid()) {
         return Error{ErrorCode::Invalid,
                      u"\"%1\" is not a time zone such as America/Chicago."_s.arg(table.zone)};
     }

@@ -93,12 +93,14 @@ public:
             checkPeriod();
         else if (m_type == u"Range")
             checkRange();
-        else if (m_type == u"Extension")
-            checkExtension();
+        else if (m_type == u"Extension" && hasValue() == has(u"extension"_s))
+            report({}, u"needs either a value or extensions"_s);
         else if (m_type == u"Timing.repeat")
             checkRepeat();
         else if (m_type == u"Expression" && !has(u"expression"_s) && !has(u"reference"_s))
             report({}, u"needs an expression or a reference"_s);
+        else if (m_type == u"Observation" && hasValue() && has(u"dataAbsentReason"_s))
+            report(u".dataAbsentReason"_s, u"cannot be used together with a value"_s);
         else if (m_type == u"Bundle")
             checkBundle();
         return std::move(m_problems);
@@ -107,6 +109,13 @@ public:
 private:
     bool has(const QString &name) const { return hasElement(m_object, name); }
     void report(const QString &path, const QString &text) { m_problems.push_back({path, text}); }
+
+    bool hasValue() const
+    {
+        return std::ranges::any_of(m_object.children, [](const JsonNode &member) {
+            return member.name.startsWith("\"value") || member.name.startsWith("\"_value");
+        });
+    }
 
     void checkPairs()
     {
@@ -159,15 +168,6 @@ private:
         };
         if (least && most && *most < *least && agreesIn(u"code"_s) && agreesIn(u"unit"_s))
             report(u".high"_s, u"is less than low"_s);
-    }
-
-    void checkExtension()
-    {
-        const bool hasValue = std::ranges::any_of(m_object.children, [](const JsonNode &member) {
-            return member.name.startsWith("\"value") || member.name.startsWith("\"_value");
-        });
-        if (hasValue == has(u"extension"_s))
-            report({}, u"needs either a value or extensions"_s);
     }
 
     void checkRepeat()

@@ -64,9 +64,10 @@ bool hasFormat(const QString &text, const Type &type)
         return isBase64(text);
     if (!type.format.match(text).hasMatch())
         return false;
+    // The standard's own examples have a version after an OID, and a UUID in upper case.
     for (const QString &scheme : {u"oid"_s, u"uuid"_s}) {
         if (type.name == u"uri" && text.startsWith(u"urn:%1:"_s.arg(scheme)))
-            return findType(scheme)->format.match(text).hasMatch();
+            return findType(scheme)->format.match(text.section(u'|', 0, 0).toLower()).hasMatch();
     }
     if (isIntegerType(type.name)) {
         bool fits = false;
@@ -99,12 +100,19 @@ public:
         if (node.kind != Kind::Object)
             return report(path, u"a resource must be a JSON object"_s);
         const QString name = stringMember(node, u"resourceType"_s);
-        if (const Type *type = findResource(name))
-            checkMembers(node, *type, path.isEmpty() ? name : path);
-        else if (name.isEmpty())
-            report(path, u"resourceType is missing"_s);
-        else
-            report(path, u"%1 is not a resource of FHIR R4"_s.arg(quotedStart(name)));
+        if (name.isEmpty())
+            return report(path, u"resourceType is missing"_s);
+        const Type *type = findResource(name);
+        if (!type)
+            return report(path, u"%1 is not a resource of FHIR R4"_s.arg(quotedStart(name)));
+
+        const qsizetype outer = m_localReferences.size();
+        if (const JsonNode *contained = memberOf(node, u"contained"_s)) {
+            for (const JsonNode &resource : contained->children)
+                m_localReferences << u'#' + stringMember(resource, u"id"_s);
+        }
+        checkMembers(node, *type, path.isEmpty() ? name : path);
+        m_localReferences.resize(outer);
     }
 
 private:
@@ -153,6 +161,11 @@ private:
         }
         for (const Problem &problem : brokenInvariants(object, type.name))
             report(path + problem.path, problem.text);
+
+        const QString target = type.name == u"Reference" ? stringMember(object, u"reference"_s)
+                                                         : QString();
+        if (target.startsWith(u'#') && !m_localReferences.contains(target))
+            report(path + u".reference"_s, u"names no contained resource"_s);
     }
 
     static QString whyUnknown(const QString &name, const Type &type)
@@ -252,6 +265,7 @@ private:
     }
 
     std::vector<Problem> m_problems;
+    QStringList m_localReferences{u"#"_s}; // That one is the container itself.
 };
 
 } // namespace

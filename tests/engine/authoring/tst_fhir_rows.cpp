@@ -38,6 +38,9 @@ private Q_SLOTS:
             "Main],city:Ames,state:IA,use:home}],telecom:[{value:555,system:phone},{value:212 "
             "5551 ext. 7,system:fax},{system:email,value:a@b}],maritalStatus:{coding:[{code:M,"
             "display:Married}],text:Married}}");
+        QCOMPARE(valid("PID|||||||||||&Main St&12||555^NET^Internet^a@b|||^Wed"),
+                 "{resourceType:Patient,address:[{line:[12 Main St]}],telecom:[{value:555,system:"
+                 "phone}],maritalStatus:{coding:[{display:Wed}],text:Wed}}");
         QCOMPARE(valid("PID|"), "{resourceType:Patient}");
         convertSamples(u"patient"_s, "\rPID|");
 
@@ -60,6 +63,7 @@ private Q_SLOTS:
         QCOMPARE(value("NM", "5.10|mg^^UCUM"),
                  ",valueQuantity:{value:5.10,unit:mg,code:mg,system:http://unitsofmeasure.org}");
         QCOMPARE(value("NM", "5|MG"), ",valueQuantity:{value:5,unit:MG}");
+        QCOMPARE(value("NM", "5|^mg/dL"), ",valueQuantity:{value:5,unit:mg/dL}");
         QCOMPARE(value("NM", "|MG"), "");
         QCOMPARE(value("SN", ">=^5|g"), ",valueQuantity:{comparator:>=,value:5,unit:g}");
         QCOMPARE(value("SN", "^1^-^3"), ",valueRange:{low:{value:1},high:{value:3}}");

@@ -9,6 +9,7 @@
 // MILLRACE_MAPPINGS_FOLDER, each table is also written there, to be run on OIE.
 #include "engine/authoring/data_types.h"
 #include "engine/authoring/documents.h"
+#include "engine/authoring/mapping/fhir_rows.h"
 #include "engine/authoring/mapping/hl7_messages.h"
 #include "engine/authoring/mapping/inputs.h"
 #include "engine/authoring/mapping/own_segments.h"
@@ -16,6 +17,7 @@
 #include "tests/engine/authoring/dragged_mapping.h"
 #include "tests/engine/authoring/in_place_mapping.h"
 #include "tests/engine/authoring/reshaped_mapping.h"
+#include "tests/engine/authoring/table_fixture.h"
 #include "tests/support/test_main.h"
 
 #include <QDir>
@@ -699,6 +701,50 @@ private Q_SLOTS:
                 inputs += input.messages;
             writeChannel(u"chosen"_s, seed, mapping.transformer, inputs,
                          TransformerRunner().outcomes(mapping.transformer, inputs));
+        }
+    }
+
+    // Likewise. tst_row_values and tst_fhir_rows have the oracles in Millrace.
+    void conversionsArePortable()
+    {
+        using namespace test::rows;
+        PropertyTree results = newTransformer("HL7V2", "JSON", uR"({"entry":[{}]})"_s);
+        Table table = need(planTypeDrop(readTable(results),
+                                        {path("OBX[0]/OBX.5[0]"), u"NM"_s,
+                                         path("entry[0]/valueQuantity"), u"Quantity"_s}))
+                          .front()
+                          .table;
+        table.zone = u"America/Chicago"_s;
+        Assignment born = copy("PID/PID.7", "birth");
+        born.conversions = {
+            {Conversion::Kind::Date, u"d-MMM-yy h:mm a"_s, u"MMMM d yyyy'T'HH:mm:ss.SSSXXX"_s}};
+        born.condition = Condition::ofScript(u"// XML\nreturn msg.PID['PID.1']['PID.1.1'];"_s);
+        table.rows.insert(table.rows.begin(), {born});
+        need(writeTable(results, table));
+        QStringList inputs;
+        for (const char *segments :
+             {"PID|1||||||11-FEB-44 1:05 PM\rOBX||TS|||202611010130\rOBX||DTM|||202603080300+0100",
+              "PID|||||||x\rOBX||NM|||1.50|g^^UCUM\rOBX||SN|||^1^-^2\rOBX||SN|||<^1^:^8",
+              "PID|1||||||x", "OBX||CWE|||a^b^LN\rOBX||FT|||\\H\\M\\XC3BC\\\\N\\\\.sp2\\a~b"})
+            inputs << header + QLatin1String(segments);
+
+        PropertyTree claims = newTransformer("EDI/X12", "EDI/X12");
+        table = readTable(claims);
+        table.rows = {{constant(u"PAYER"_s, "ISA/ISA.08/ISA.08.1")},
+                      {Assignment{path("REF"), {{Source::Kind::Removal}}}}};
+        need(writeTable(claims, table));
+        const QStringList interchange{
+            u"ISA*00*          *00*          *ZZ*A              *ZZ*B              *260101*1200*^*"
+            "00501*000000007*0*P*:~GS*HC*S*R*20260101*1200*7*X*1~ST*837*1~REF*a~SE*3*1~GE*1*7~"
+            "IEA*1*000000007~"_s};
+
+        int number = 0;
+        for (const auto &[transformer, messages] :
+             {std::pair(results, inputs), std::pair(claims, interchange)}) {
+            QCOMPARE(TransformerRunner::portabilityWarnings(transformer), QStringList());
+            const auto outcomes = TransformerRunner().outcomes(transformer, messages);
+            QCOMPARE(outcomes.front().complaints, QStringList());
+            writeChannel(u"converted"_s, ++number, transformer, messages, outcomes);
         }
     }
 

@@ -87,6 +87,12 @@ private Q_SLOTS:
             conversion.fallback = u"other"_s;
             QCOMPARE(converted(conversion, "2/11/44"), "other");
         }
+        start("HL7V2", "HL7V2");
+        table.rows = {{copy("PID/PID.1", "PID/PID.1")}};
+        std::get<Assignment>(table.rows[0].content).conversions = {
+            {.kind = Codes, .fallback = u"U"_s}};
+        QVERIFY(sent(header + u"PID|\"\""_s).endsWith("PID|U"));
+
         converted({.kind = Number, .fallback = u"0"_s}, "");
         QCOMPARE(sent(header + u"PID|<5"_s), R"({"v":0})");
     }
@@ -168,8 +174,11 @@ private Q_SLOTS:
         QCOMPARE(offset("", "202611010200"), u"-06:00"_s);
         QCOMPARE(TransformerRunner::portabilityWarnings(transformer), QStringList());
 
-        table.zone = u"Chicago"_s;
-        QVERIFY(checkTable(table).error().message.contains(u"not a time zone"));
+        // Java would take each of these for UTC.
+        for (const QString &unknown : {u"Chicago"_s, u"UTC-05:00"_s}) {
+            table.zone = unknown;
+            QVERIFY(checkTable(table).error().message.contains(u"not a time zone"));
+        }
         table.zone.clear();
         need(writeTable(transformer, table));
         QVERIFY(!readTable(transformer).zone.isEmpty());

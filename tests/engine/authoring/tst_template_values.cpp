@@ -40,6 +40,9 @@ private Q_SLOTS:
         x12.dataType.name = u"EDI/X12"_s;
         QCOMPARE(shapeOf("ST*837*1~NM1*IL*Doe~NM1*a:b~SE*4*1~ST*837*2~", x12),
                  "ST*837*1~NM1**~NM1*:~SE*4*1~ST*837*2~");
+        const QByteArray header = "ISA*00*          *01*PASSWORD  *ZZ*A              *ZZ*B         "
+                                  "     *260101*1200*^*00501*000000001*0*P*:~GS*HC*A*B~";
+        QCOMPARE(shapeOf(header, x12), QByteArray(header).replace("PASSWORD", "        "));
     }
 
     void namesTheNumbersThatARowMustClear()

@@ -100,8 +100,7 @@ void followFormatChange(const PropertyTree &before, PropertyTree &after, const S
             == mapping::hl7StructureOf(mapping::outboundTemplateOf(*now)))
         return;
 
-    // The saved code of outdated rows cannot follow another format.
-    table.rows = withUpdatedRows(tableOf(before, list)).rows;
+    table.rows = tableOf(before, list).rows;
     if (!mapping::hasGeneratedRows(table.rows)
         && std::ranges::none_of(steps->children, mapping::isHelperStep))
         return;
@@ -157,8 +156,7 @@ void setOutboundTemplate(PropertyTree &document, const StepList &list, const QBy
                         mapping::TemplateItems(transformer));
     if (table.rows != rowsOf(transformer)) {
         // Only an edited copy of the functions can refuse other indexes.
-        [[maybe_unused]] const Result<void> written = writeRows(transformer,
-                                                                withUpdatedRows(std::move(table)));
+        [[maybe_unused]] const Result<void> written = writeRows(transformer, std::move(table));
     }
 }
 

@@ -43,16 +43,20 @@ std::vector<mapping::Row> rowsForExample(const QString &dataType, const QByteArr
         return {{mapping::Assignment{{{u"MSH"_s}, {u"MSH.7"_s}}, {now}}},
                 {mapping::Assignment{{{u"MSH"_s}, {u"MSH.10"_s}}, {messageIdSource()}}}};
     }
-    if (dataType == u"EDI/X12" && example.trimmed().startsWith("ISA")) {
-        return {envelopeRow(u"ISA.09"_s, now, u"yyMMdd"_s),
-                envelopeRow(u"ISA.10"_s, now, u"HHmm"_s),
-                envelopeRow(u"ISA.13"_s, messageIdSource()),
-                envelopeRow(u"GS.04"_s, now, u"yyyyMMdd"_s),
-                envelopeRow(u"GS.05"_s, now, u"HHmm"_s),
-                envelopeRow(u"GS.06"_s, messageIdSource())};
-    }
 
     std::vector<mapping::Row> rows;
+    const QByteArray start = dataType == u"EDI/X12" ? example.trimmed().left(3) : QByteArray();
+    if (start == "ISA") {
+        rows = {envelopeRow(u"ISA.09"_s, now, u"yyMMdd"_s),
+                envelopeRow(u"ISA.10"_s, now, u"HHmm"_s),
+                envelopeRow(u"ISA.13"_s, messageIdSource())};
+    }
+    if (start == "ISA" || start.startsWith("GS")) {
+        rows.insert(rows.end(),
+                    {envelopeRow(u"GS.04"_s, now, u"yyyyMMdd"_s),
+                     envelopeRow(u"GS.05"_s, now, u"HHmm"_s),
+                     envelopeRow(u"GS.06"_s, messageIdSource())});
+    }
     for (const authoring::TemplateValue &value : values) {
         if (!value.isKept && !value.typedField.empty())
             rows.push_back({mapping::Assignment{value.typedField, {mapping::Source()}}});

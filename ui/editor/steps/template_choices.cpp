@@ -4,7 +4,6 @@
 #include "engine/authoring/fhir_output.h"
 #include "engine/authoring/mapping/fhir_rows.h"
 #include "engine/authoring/mapping/hl7_messages.h"
-#include "engine/authoring/mapping/migration/table_update.h"
 #include "engine/authoring/mapping/template_items.h"
 #include "engine/base/literals.h"
 #include "engine/datatype/fhir/definitions.h"
@@ -46,9 +45,14 @@ void replaceTemplate(PropertyTree &document, const StepList &list, const QString
                      const QByteArray &content, const std::vector<mapping::Row> &first,
                      const std::vector<mapping::Row> &last)
 {
-    mapping::Table table = withUpdatedRows(tableOf(document, list));
-    const auto cameWithTemplate = [&first, header = hl7HeaderRows()](const mapping::Row &row) {
-        return std::holds_alternative<mapping::RemoveEmptyValues>(row.content)
+    mapping::Table table = tableOf(document, list);
+    const bool hasJsonTemplate = !table.isInPlace
+        && table.outbound.kind == mapping::Format::Kind::Json;
+    const auto cameWithTemplate = [&, header = hl7HeaderRows()](const mapping::Row &row) {
+        const auto *set = std::get_if<mapping::Assignment>(&row.content);
+        const bool emptiesExample = hasJsonTemplate && set
+            && *set == mapping::Assignment{set->target, {mapping::Source()}};
+        return std::holds_alternative<mapping::RemoveEmptyValues>(row.content) || emptiesExample
             || std::ranges::count(header, row) > 0 || std::ranges::count(first, row) > 0;
     };
     [[maybe_unused]] Result<void> written;

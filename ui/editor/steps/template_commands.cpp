@@ -279,6 +279,12 @@ void TemplateCommands::edit(const QString &undoText, const ChannelDocument::Chan
                             const QString &mergeKey)
 {
     m_notice.dismiss();
+    // Their saved code could not follow another data type or template.
+    if (m_side == TemplateSide::Outbound
+        && mapping::hasOutdatedRows(tableOf(m_document.tree(), m_list).rows)) {
+        m_notice.show(MessageBar::Kind::Error, {}, tr("Update the table before you change it."));
+        return;
+    }
     if (mergeKey.isEmpty()) {
         m_document.flush();
         m_document.endMerging();

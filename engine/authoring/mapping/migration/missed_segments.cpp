@@ -233,7 +233,10 @@ void updateShapeProblems(Table &table)
         std::optional<std::vector<Row>> replaced;
         if (!segmentsMissedBy(row, table).isEmpty())
             replaced = rowsInPlaceOf(row, table);
-        std::ranges::copy(replaced.value_or(std::vector{row}), std::back_inserter(rows));
+        if (replaced)
+            rows.insert(rows.end(), replaced->begin(), replaced->end());
+        else
+            rows.push_back(row);
     }
     if (isX12(table.inbound))
         readOwnItems(rows, {}, table);

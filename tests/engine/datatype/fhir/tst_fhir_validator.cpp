@@ -49,6 +49,11 @@ private Q_SLOTS:
                     R"("effectivePeriod":{"start":"2026-02-03T10:00:00+02:00",)"
                     R"("end":"2026-02-03T09:00:00Z"})");
         observation("extension[0]", R"("extension":[{"url":"http://a"}])");
+        observation("dataAbsentReason", R"("valueString":"a","dataAbsentReason":{"text":"b"})");
+        observation("reference", R"("subject":{"reference":"#p"})");
+        observation(
+            "",
+            R"("subject":{"reference":"#p"},"contained":[{"resourceType":"Patient","id":"p"}])");
         observation("periodUnit", R"("effectiveTiming":{"repeat":{"period":1}})");
 
         const auto bundle = [](const char *place, const QByteArray &type, const QByteArray &entry) {
