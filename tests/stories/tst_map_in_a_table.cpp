@@ -120,7 +120,9 @@ class TestMapInATable : public QObject
             QStyleOptionViewItem option;
             option.initFrom(view);
             option.font = view->font();
-            option.rect = view->visualRect(cell) & view->viewport()->rect();
+            option.rect = view->visualRect(cell);
+            option.rect.moveTop(0); // The table scrolls above the form.
+            option.rect &= view->viewport()->rect();
             if (view->fontMetrics().horizontalAdvance(text + u'…')
                 > StepDelegate::textRect(option, cell).width())
                 cut << text;
@@ -367,7 +369,7 @@ private Q_SLOTS:
         MappingUser *user = m_user.get();
         const auto row = [user] { return user->tableRows().value(0); };
         QVERIFY(user->map(u"PID.3.1"_s, u"PID.19"_s) && user->question().isEmpty());
-        VERIFY_CONTAINS(QString::fromUtf8(output(admission)), u"PID-3.1 has 2"_s);
+        VERIFY_CONTAINS(row(), u"PID-3.1 has 2"_s);
         QCOMPARE(user->cellOf(u"PID-19"_s, TargetColumn).data(NumberRole).toString(), u"1"_s);
         user->keepScreen("table-8-several");
         QVERIFY(user->takeWhere(u"PID-3.5"_s, u"MR"_s));

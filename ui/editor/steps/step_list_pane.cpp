@@ -429,6 +429,12 @@ bool StepListPane::eventFilter(QObject *watched, QEvent *event)
             QMetaObject::invokeMethod(this, commit, Qt::QueuedConnection);
     }
 
+    // The bar takes its room from the rows, but must not hide the one that it is about.
+    if (watched == m_view && event->type() == QEvent::Resize && m_answer->hasMessage()) {
+        QMetaObject::invokeMethod(
+            this, [this] { m_view->scrollTo(m_view->currentIndex()); }, Qt::QueuedConnection);
+    }
+
     if (watched == m_target ? event->type() == QEvent::FocusOut : event->type() == QEvent::Resize)
         QMetaObject::invokeMethod(this, &StepListPane::arrangeTable, Qt::QueuedConnection);
     return QWidget::eventFilter(watched, event);
@@ -662,7 +668,8 @@ void StepListPane::setCurrent(const StepPath &path)
     QModelIndex index = m_model->indexOf(nearest(m_document.tree(), m_list, path));
     if (index.isValid() && m_view->isRowHidden(index.row(), index.parent())) {
         const QModelIndex next = index.siblingAtRow(index.row() + 1);
-        index = next.isValid() ? next : index.parent();
+        // The hidden step of a loop has the loop's own settings.
+        index = next.isValid() && !index.parent().isValid() ? next : index.parent();
     }
     if (index.data(TargetRole).isValid())
         index = index.siblingAtColumn(std::max(0, m_view->currentIndex().column()));

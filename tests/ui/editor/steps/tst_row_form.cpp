@@ -5,6 +5,7 @@
 #include "tests/support/test_main.h"
 #include "tests/ui/editor/steps/steps_fixture.h"
 #include "tests/ui/screens.h"
+#include "ui/common/channel_commands/channel_template.h"
 #include "ui/common/code_editor/script_editor.h"
 #include "ui/common/document/data_type_edits.h"
 #include "ui/common/message_filter/choice_list.h"
@@ -366,7 +367,11 @@ private Q_SLOTS:
 
     void aVariableThatOnlyADestinationKnowsIsOffered()
     {
-        m_editor->edit([](PropertyTree &tree) {
+        // A Channel Reader might be given any variable.
+        m_editor->start(transformer, sample, [](PropertyTree &tree) {
+            const PropertyTree listener = *authoring::readElement(
+                fillTemplate(channelTemplates().at(1), {u"Map"_s, freePort(), {}}));
+            *tree.child("sourceConnector") = *listener.child("sourceConnector");
             connectorElement(tree, 1)->set("properties/channelTemplate", "${mrn}");
         });
         QTRY_VERIFY_WITH_TIMEOUT(m_editor->shows("stepsOffers"), pollTimeoutMs);

@@ -529,8 +529,10 @@ void ConversionLine::focusValue()
         if (!control || control->isHidden())
             continue;
         control->setFocus();
-        if (control == m_script)
-            m_script->goTo(std::numeric_limits<int>::max(), std::numeric_limits<int>::max());
+        if (control == m_script) {
+            const QStringList lines = m_script->text().split(u'\n');
+            m_script->goTo(int(lines.size()), int(lines.last().size()) + 1);
+        }
         m_from->lineEdit()->selectAll();
         return;
     }
