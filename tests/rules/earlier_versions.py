@@ -20,6 +20,7 @@ LINE_BREAK = re.compile(r'"?\s*\n\s*(//+|#|u?")?\s*')
 # The starts of paths, whose files may or may not name a version.
 AREAS = {
     "The migrations": [
+        "engine/authoring/mapping/migration/",
         "engine/channel_xml/migration/",
         "engine/store/schema/",
         "engine/store/sql_message_store.h",
@@ -36,12 +37,6 @@ AREAS = {
         "engine/store/search/message_matcher.cpp",
         "engine/testing/ignore_rules.h",
         "ui/common/message_filter/",
-    ],
-    "The mapping table and its rules": [
-        "engine/authoring/mapping/",
-        "engine/model/diagnostics/channel_problems.cpp",
-        "engine/script/host/table_checks.js",
-        "ui/editor/steps/rule_fields.cpp",
     ],
 }
 
@@ -82,6 +77,11 @@ EXCEPTIONS = {
     "Users keep these files in git, where any commit can be checked out": [
         "engine/channel_xml/plain_files.h",
         "engine/testing/message_results.cpp",
+    ],
+    "A saved mapping table keeps its code until the user accepts the update": [
+        "engine/model/diagnostics/input_warnings.cpp",
+        "engine/script/host/script_api.js",
+        "engine/script/host/table_checks.js",
     ],
     "Unsaved edits are in the window's files, which the engine does not open": [
         "ui/common/document/channel_documents.cpp",

@@ -650,7 +650,7 @@ private Q_SLOTS:
         qInfo("%d actions", user->actions());
         VERIFY_CONTAINS(user->status(), u"Valid FHIR"_s);
         user->keepScreen("table-4-bundle");
-        QCOMPARE(listedStepCount(document()->channel().source.transformer), 7u);
+        QCOMPARE(listedStepCount(document()->channel().source.transformer), 8u);
         QVERIFY(user->inbound() && user->outbound()
                 && user->cellOf(u"valueQuantity.value"_s, SourceColumn).isValid());
         QCOMPARE(cutTexts(), QStringList());
@@ -662,11 +662,18 @@ private Q_SLOTS:
                             QLatin1String(order))
                        .toUtf8();
         };
+        // Leaves out the URL of each entry, if all have one.
+        const auto withUrls = [this](const QByteArray &input) {
+            static const QRegularExpression url(u",'fullUrl':'urn:uuid:[0-9a-f-]{36}'"_s);
+            QString text = QString::fromUtf8(output(input));
+            return text.count(url) == text.count(u"'resource':"_s) ? text.remove(url).toUtf8()
+                                                                   : text.toUtf8() + " lacks a URL";
+        };
         const QByteArray bundle = "{'resourceType':'Bundle','type':'collection'";
         const QByteArray observations = entry("GLU", "final", "5.4", "A1") + ','
             + entry("NA", "preliminary", "140", "A1") + ','
             + entry("WBC", "corrected", "6.1", "B2");
-        QCOMPARE(output(twoOrders), bundle + ",'entry':[" + observations + "]}");
+        QCOMPARE(withUrls(twoOrders), bundle + ",'entry':[" + observations + "]}");
         QCOMPARE(output(resultHeader + "OBR|1||A1\r"), bundle + '}');
         QCOMPARE(problems(), QStringList());
 
@@ -687,9 +694,9 @@ private Q_SLOTS:
         QVERIFY(user->confirm("fhirResourceDialog")); // Patient
         QVERIFY(user->set(u"['entry'][1]['resource']['active']"_s, u"true"_s));
         const QByteArray patient = "{'resource':{'resourceType':'Patient','active':true}}";
-        QCOMPARE(output(twoOrders), bundle + ",'entry':[" + patient + ',' + observations + "]}");
+        QCOMPARE(withUrls(twoOrders), bundle + ",'entry':[" + patient + ',' + observations + "]}");
         QVERIFY(select(u"Loop"_s) && press(Qt::Key_Delete));
-        QCOMPARE(output(twoOrders),
+        QCOMPARE(withUrls(twoOrders),
                  bundle + ",'entry':[{'resource':{'resourceType':'Observation'}}," + patient
                      + "]}");
     }

@@ -126,7 +126,7 @@ private Q_SLOTS:
                               QString::number(port)));
 
         QVERIFY(open({u"Source"_s, u"Filter"_s}) && dragToSteps(u"['MSH.9.2']"_s));
-        QVERIFY(write("conditionValues", u"A01\n"_s));
+        QVERIFY(m_user->enter(u"A01\n"_s));
 
         QVERIFY(open({u"Source"_s, u"Transformer"_s}) && write("sampleFilter", u"PID"_s));
         QVERIFY(dragToSteps(u"['PID.3.1']"_s));

@@ -22,19 +22,26 @@ struct TableEdits
     Q_DECLARE_TR_FUNCTIONS(millrace::ui::TableEdits)
 };
 
-// Counts the steps that use the item of a generated loop but are in none, and the loops that have
-// the variables of another depth.
-int countStrayRows(const std::vector<mapping::Row> &rows, bool isInLoop = false)
+// Counts the steps that use the item of a generated loop but are in none, the loops that have the
+// variables of another depth, and those in a loop over their own list. `lists` are around `rows`.
+int countStrayRows(const std::vector<mapping::Row> &rows,
+                   const std::vector<mapping::Path> &lists = {})
 {
     static const QRegularExpression item(uR"(\((in|out)Item\d+, \[)"_s);
     int count = 0;
     for (const mapping::Row &row : rows) {
+        const auto *loop = std::get_if<mapping::Loop>(&row.content);
+        std::vector<mapping::Path> inner = lists;
+        if (loop && row.isGenerated) {
+            count += int(std::ranges::count(lists, loop->source));
+            inner.push_back(loop->source);
+        }
         if (!row.isGenerated
             && row.step.trimmed("properties/indexVariable").startsWith(u"itemIndex"))
             ++count;
         else if (!row.rows.empty())
-            count += countStrayRows(row.rows, isInLoop || row.isGenerated);
-        else if (!row.isGenerated && !isInLoop)
+            count += countStrayRows(row.rows, inner);
+        else if (!row.isGenerated && lists.empty())
             count += QString::fromUtf8(writeProperties(row.step)).contains(item);
     }
     return count;

@@ -110,6 +110,13 @@ authoring::ScriptNeighbors neighborsOfStep(const PropertyTree &document, const S
     return neighbors;
 }
 
+// A dragged field brings the sample's value, which typing should replace.
+void focusInput(StepInput &input)
+{
+    const bool isCondition = input.field().input == StepField::Input::Condition;
+    input.setFocus(isCondition ? Qt::TabFocusReason : Qt::OtherFocusReason);
+}
+
 } // namespace
 
 CodeContext codeContextOf(const StepList &list)
@@ -702,7 +709,7 @@ void StepForm::focusFirst()
     else if (const auto first = std::ranges::find_if(
                  m_rows, [](const Row &row) { return !row.input->isHidden(); });
              first != m_rows.end())
-        first->input->setFocus();
+        focusInput(*first->input);
 }
 
 void StepForm::goToField(const QByteArray &name)
@@ -717,7 +724,7 @@ void StepForm::goToField(const QByteArray &name)
         if (!hasIt || row.input->isHidden())
             continue;
         if (!row.input->isAncestorOf(QApplication::focusWidget()))
-            row.input->setFocus();
+            focusInput(*row.input);
         m_area->ensureWidgetVisible(row.input);
     }
 }

@@ -255,8 +255,10 @@ void RowForm::setDraft(const RowDraft &draft, const std::optional<DraftProblem> 
 
     m_zoneSection.setVisible(offers.zone);
     if (offers.zone && m_zone->count() == 0) {
-        for (const QByteArray &id : QTimeZone::availableTimeZoneIds())
-            m_zone->addItem(QString::fromUtf8(id));
+        for (const QByteArray &id : QTimeZone::availableTimeZoneIds()) {
+            if (id.contains('/') || id == "UTC") // Java does not know Qt's offsets.
+                m_zone->addItem(QString::fromUtf8(id));
+        }
     }
     if (m_zone->currentText() != draft.zone)
         m_zone->setCurrentIndex(m_zone->findText(draft.zone));

@@ -9,6 +9,7 @@
 #include "engine/authoring/scripts.h"
 #include "engine/base/literals.h"
 #include "engine/model/config/script_elements.h"
+#include "engine/model/diagnostics/diagnostic_table.h"
 #include "engine/model/matching/field_search.h"
 #include "ui/common/document/step_text.h"
 #include "ui/common/viewer/stage_content.h"
@@ -296,7 +297,9 @@ void addRowWarnings(const std::vector<mapping::Row> &rows, const mapping::Table 
         const QString target = targetText(*assignment, table);
         for (const Diagnostic &warning : warnings) {
             if (warning.variant == "row" && warning.arguments.value(0) == target) {
-                outcome->second.color = Token::Warning;
+                const bool fails = warning.type().level == DiagnosticLevel::Fail
+                    || outcome->second.color == Token::Error;
+                outcome->second.color = fails ? Token::Error : Token::Warning;
                 outcome->second.text += u"  ! "_s + warning.arguments.value(1);
             }
         }
