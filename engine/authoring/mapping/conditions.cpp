@@ -101,11 +101,14 @@ Result<void> selectTestedItem(Source &source, const Condition &condition,
     const bool sharesItem = isHl7 ? !list.empty() : sharedLength(source.field, tested) > own;
     const bool onlySkipsEmpty = startsWith(source.field, tested)
         && condition.values == QStringList(QString());
-    if (!sharesItem || source.pick != Source::Pick::Usual || source.where || onlySkipsEmpty
-        || !takesPick(source, assignment, table))
+    if (!sharesItem || onlySkipsEmpty || !takesPick(source, assignment, table))
         return {};
 
-    if (const auto qualifier = qualifierLike(condition, source.field)) {
+    // A source can take only one comparison, and a second might hold in another item.
+    const std::optional<Qualifier> qualifier = qualifierLike(condition, source.field);
+    if (source.where && !isHl7)
+        return Error{ErrorCode::Invalid, u"Put the row into a loop to test one item twice."_s};
+    if (qualifier && !source.where) {
         source.where = qualifier;
         source.isMatchOptional = true;
     } else if (isHl7) {
@@ -227,6 +230,7 @@ Assignment withOwnItemTested(Assignment assignment, const Table &table)
 Result<Assignment> withCondition(Assignment assignment, const std::optional<Condition> &condition,
                                  const Table &table)
 {
+    std::vector<bool> followsCondition;
     for (Source &source : assignment.sources) {
         const auto gaveWhere = [&source](const Condition *part) {
             return qualifierLike(*part, source.field) == source.where;
@@ -234,7 +238,9 @@ Result<Assignment> withCondition(Assignment assignment, const std::optional<Cond
         const bool cameWithCondition = source.isMatchOptional
             && std::ranges::any_of(partsOf(assignment.condition), gaveWhere);
         if (cameWithCondition && condition)
-            source = {source.kind, source.field};
+            source = {.kind = source.kind, .field = source.field, .pick = source.pick};
+        followsCondition.push_back(!source.where
+                                   && (cameWithCondition || source.pick == Source::Pick::Usual));
     }
 
     assignment.condition = condition;
@@ -249,8 +255,10 @@ Result<Assignment> withCondition(Assignment assignment, const std::optional<Cond
         if (assignment.isRemoval())
             RETURN_IF_ERROR(
                 checkRemovalFromTemplate(part->subject.field, assignment.target, table));
-        for (Source &source : assignment.sources)
-            RETURN_IF_ERROR(selectTestedItem(source, *part, assignment, table));
+        for (size_t at = 0; at < assignment.sources.size(); ++at) {
+            if (followsCondition[at])
+                RETURN_IF_ERROR(selectTestedItem(assignment.sources[at], *part, assignment, table));
+        }
     }
     return withOwnSegments(std::move(assignment), table);
 }

@@ -43,6 +43,8 @@ Result<ScriptDatabase::Rows> readFirstRows(const ActionRequest &request, const Q
     DatabaseConnection connection(request.context);
     ASSIGN_OR_RETURN(ScriptDatabase *const database,
                      connection.open(request.properties, request.stop));
+    // MySQL and MariaDB accept this only before the transaction has begun.
+    std::ignore = database->update(u"SET SESSION TRANSACTION READ ONLY"_s, {});
     RETURN_IF_ERROR(database->setCommit(ScriptDatabase::Commit::Manual));
     const QScopeGuard rollback([database] { std::ignore = database->rollback(); });
     forbidWrites(*database);

@@ -236,6 +236,18 @@ private Q_SLOTS:
         }
     }
 
+    void neverTestsTwoItemsForOneSource()
+    {
+        start("HL7V2", "JSON", u"{}"_s);
+        Condition code{{Source::Kind::Field, path("OBX/OBX.3")}, ConditionTest::OneOf, {u"K"_s}};
+        Assignment row = need(withCondition(copy("OBX/OBX.5", "v"), code, table));
+        row = need(withCondition(picking(Source::Pick::First, row), code, table));
+        QCOMPARE(value(row, "OBX||NM|N||1\rOBX||NM|K||2\rOBX||NM|K||3"), "2");
+
+        code.also = {{{Source::Kind::Field, path("OBX/OBX.11")}, ConditionTest::OneOf, {u"F"_s}}};
+        QVERIFY(withCondition(row, code, table).error().message.contains(u"into a loop"));
+    }
+
 private:
     // Returns the text of the one member that `row` gives JSON, or what sent() says instead.
     QByteArray value(const Assignment &row, const QByteArray &segments)

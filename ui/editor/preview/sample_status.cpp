@@ -3,6 +3,7 @@
 
 #include "ui/common/theme/fonts.h"
 #include "ui/common/theme/icons.h"
+#include "ui/common/widgets/mask_switch.h"
 #include "ui/editor/preview/preview_session.h"
 #include "ui/editor/preview/previews.h"
 #include "ui/editor/preview/sample_list.h"
@@ -84,6 +85,10 @@ SampleStatus::SampleStatus(PreviewSession &session, QWidget *parent)
     connect(m_button, &QToolButton::clicked, this, [this] { new SampleList(m_session, this); });
     connect(&session.samples(), &SampleSet::changed, this, &SampleStatus::refresh);
     connect(m_count, &QToolButton::clicked, &session.samples(), &SampleSet::showStoredMessages);
+    onMaskChanged(this, [this] {
+        m_count->setText({}); // It may have a patient's value.
+        refresh();
+    });
     refresh();
 }
 

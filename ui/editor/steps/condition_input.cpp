@@ -17,6 +17,16 @@
 
 namespace millrace::ui {
 
+namespace {
+
+bool fitsRuleBuilder(const WrittenCondition &condition)
+{
+    return condition.where.empty()
+        && !mapping::FieldTest::of({}, condition.comparison).builderCondition().isEmpty();
+}
+
+} // namespace
+
 ConditionInput::ConditionInput(StepField stepField, std::function<RuleContext()> context,
                                CompletionSource source, QWidget *parent)
     : StepInput(std::move(stepField), parent), m_readContext(std::move(context)),
@@ -87,10 +97,15 @@ QString ConditionInput::typedScript() const
 
 std::optional<StepProblem> ConditionInput::problem() const
 {
-    if (!typedScript().isEmpty())
-        return std::nullopt;
-
     const Result<WrittenCondition> condition = m_form->condition();
+    if (!typedScript().isEmpty()) {
+        if (!condition || fitsRuleBuilder(*condition))
+            return std::nullopt;
+        return StepProblem{
+            tr("A variable or an expression can only be compared with \"is\" or "
+               "\"contains\", in its own case. Choose JavaScript… as the operator.")};
+    }
+
     const QString name = condition ? condition->comparison.field : subject();
     const bool mayBeCondition = !condition && hasConditionOperator(name);
     if (!name.isEmpty() && !mayBeCondition && !isTestable(name, m_context)) {
@@ -104,21 +119,20 @@ std::optional<StepProblem> ConditionInput::problem() const
 void ConditionInput::write(PropertyTree &step) const
 {
     const QString script = typedScript();
-    if (script.isEmpty()) {
+    if (script.isEmpty() || problem()) {
         const QString text = m_form->text();
         step.set("field",
                  (problem() && !text.isEmpty() ? mapping::refusedCode(text) : text).toUtf8());
         return;
     }
 
-    // The form of a Rule Builder takes over, with as much of the test as it has.
+    // The form of a Rule Builder takes over.
     const Result<WrittenCondition> condition = m_form->condition();
     const auto test = condition ? mapping::FieldTest::of({}, condition->comparison)
                                 : mapping::FieldTest{{}, ConditionTest::OneOf};
-    const bool fits = condition && condition->where.empty() && !test.builderCondition().isEmpty();
     step.set("field", script.toUtf8());
-    step.set("condition", fits ? test.builderCondition() : "EQUALS");
-    mapping::setComparedValues(step, fits ? test.values : QStringList());
+    step.set("condition", condition ? test.builderCondition() : "EQUALS");
+    mapping::setComparedValues(step, test.values);
 }
 
 bool ConditionInput::isTyping() const

@@ -261,7 +261,15 @@ Drafted<void> takeValue(mapping::Assignment &row, const RowDraft &draft,
         sources.push_back(*source);
     }
     row.sources = sources;
+    const QString earlierSeparator = row.separator;
     row.separator = sources.size() > 1 ? draft.separator : QString();
+    if (row.separator.contains(u'^') && row.separator != earlierSeparator
+        && caretMeaningIn(row.target, table.targetFormat()) != CaretMeaning::Text) {
+        return refusedAt(DraftPart::Source, sources.size() - 1,
+                         {ErrorCode::Invalid,
+                          RowDraftTexts::tr("Here ^ would be text. To separate components, add a "
+                                            "Text part with ^ instead.")});
+    }
 
     const std::vector<mapping::Conversion> earlier = std::exchange(row.conversions, {});
     for (size_t at = 0; at < draft.conversions.size() && !draft.isRemoval(); ++at) {
@@ -325,12 +333,19 @@ Drafted<void> takeAssignment(mapping::Table &table, const mapping::RowPath &path
         return std::get<mapping::Assignment>(rowAt(table, path)->content);
     };
     const RowDraft shown = draftOf(table, path);
+    const bool wasForVariable = !row().variable.isEmpty();
     if (draft.target != shown.target || draft.isForEverySegment != shown.isForEverySegment) {
         if (const Drafted<void> taken = takeTarget(table, path, draft, shown, fields); !taken)
             return taken;
     }
 
     const mapping::Assignment before = row();
+    // Only JavaScript for a field unescapes what it reads, so it has to be read again.
+    if (wasForVariable == before.variable.isEmpty()) {
+        std::erase_if(row().sources, [](const mapping::Source &source) {
+            return source.kind == mapping::Source::Kind::Expression;
+        });
+    }
     const FieldLookup lookup = fields.sourceLookup(table, loopsAround(table, path));
     if (const Drafted<void> taken = takeValue(row(), draft, table, lookup); !taken)
         return taken;
