@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: default-jdk-headless libssl-dev maven openssl pkgconf
-"""Exchanges AS4 messages with phase4, and fragments with WSS4J and asx-rs. See docs/reference/as4_interoperability.md.
+"""Exchanges AS4 messages with phase4, and fragments with WSS4J and asx-rs. See docs/reference/as4.md.
 
 They are fetched from Maven Central and crates.io. asx-rs needs a `cargo` with Rust 1.88 or later.
 """
