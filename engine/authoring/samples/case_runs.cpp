@@ -113,7 +113,7 @@ PreviewSetup withoutSourceSteps(PreviewSetup setup)
         setDataType(*source.child("transformer"), side, raw);
 
     // These changes cannot make the channel unreadable.
-    setup.channel = readChannel(std::move(document)).value();
+    setup.channel = authoring::readChannel(std::move(document)).value();
     if (setup.globalScripts)
         setup.globalScripts->preprocessing.clear();
     return setup;

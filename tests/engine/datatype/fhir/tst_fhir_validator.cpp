@@ -28,50 +28,7 @@ private Q_SLOTS:
             QCOMPARE(problems.front().sentence().left(start.size()), start);
     }
 
-    void checksInvariants_data()
-    {
-        QTest::addColumn<QByteArray>("json");
-        QTest::addColumn<QString>("place");
-        const auto observation = [](const char *place, const QByteArray &members) {
-            QTest::newRow(members.constData()) << QByteArray(
-                R"({"resourceType":"Observation","status":"final","code":{"text":"a"},)" + members
-                + '}') << QString::fromLatin1(place);
-        };
-        observation("system", R"("method":{"coding":[{"system":"LN","code":"1"}]})");
-        observation("system", R"("identifier":[{"system":"urn:oid:MAIN"}])");
-        observation("system", R"("valueQuantity":{"value":1,"code":"g"})");
-        observation("denominator", R"("valueRatio":{"numerator":{"value":1}})");
-        observation("high", R"("valueRange":{"low":{"value":10},"high":{"value":9}})");
-        observation("", R"("valueRange":{"low":{"value":10,"unit":"g"},"high":{"value":9}})");
-        observation("end", R"("effectivePeriod":{"start":"2026-02","end":"2026-01-31"})");
-        observation("", R"("effectivePeriod":{"start":"2026-02-03","end":"2026-02"})");
-        observation("",
-                    R"("effectivePeriod":{"start":"2026-02-03T10:00:00+02:00",)"
-                    R"("end":"2026-02-03T09:00:00Z"})");
-        observation("extension[0]", R"("extension":[{"url":"http://a"}])");
-        observation("dataAbsentReason", R"("valueString":"a","dataAbsentReason":{"text":"b"})");
-        observation("reference", R"("subject":{"reference":"#p"})");
-        observation(
-            "",
-            R"("subject":{"reference":"#p"},"contained":[{"resourceType":"Patient","id":"p"}])");
-        observation("periodUnit", R"("effectiveTiming":{"repeat":{"period":1}})");
-
-        const auto bundle = [](const char *place, const QByteArray &type, const QByteArray &entry) {
-            const QByteArray one = R"({"resource":{"resourceType":"Patient"})" + entry + '}';
-            QTest::addRow("%s %s", type.constData(), entry.constData())
-                << QByteArray(R"({"resourceType":"Bundle","type":")" + type + R"(","entry":[)" + one
-                              + (entry.contains("twice") ? ',' + one : QByteArray()) + "]}")
-                << QString::fromLatin1(place);
-        };
-        bundle("", "collection", R"(,"fullUrl":"http://a")");
-        bundle("fullUrl", "collection", "");
-        bundle("fullUrl", "collection", R"(,"fullUrl":"Patient/1")");
-        bundle("fullUrl", "collection", R"(,"fullUrl":"http://twice")");
-        bundle("request", "transaction", "");
-        bundle("", "transaction", R"(,"request":{"method":"POST","url":"Patient"})");
-        bundle("entry", "message", R"(,"fullUrl":"http://a")");
-    }
-
+    void checksInvariants_data();
     void checksInvariants()
     {
         QFETCH(QByteArray, json);
@@ -165,6 +122,50 @@ void TestFhirValidator::findsTheOneMistake_data()
         << QByteArray(
                R"("contained": [{"resourceType": "Condition", "subject": {"display": "x"}, "clinicalStatus": {"coding": [{"code": "active"}]}}])")
         << uR"(Patient.contained[0].clinicalStatus: needs a coding with the system http)"_s;
+}
+
+void TestFhirValidator::checksInvariants_data()
+{
+    QTest::addColumn<QByteArray>("json");
+    QTest::addColumn<QString>("place");
+    const auto observation = [](const char *place, const QByteArray &members) {
+        QTest::newRow(members.constData())
+            << QByteArray(R"({"resourceType":"Observation","status":"final","code":{"text":"a"},)"
+                          + members + '}')
+            << QString::fromLatin1(place);
+    };
+    observation("system", R"("method":{"coding":[{"system":"LN","code":"1"}]})");
+    observation("system", R"("identifier":[{"system":"urn:oid:MAIN"}])");
+    observation("system", R"("valueQuantity":{"value":1,"code":"g"})");
+    observation("denominator", R"("valueRatio":{"numerator":{"value":1}})");
+    observation("high", R"("valueRange":{"low":{"value":10},"high":{"value":9}})");
+    observation("", R"("valueRange":{"low":{"value":10,"unit":"g"},"high":{"value":9}})");
+    observation("end", R"("effectivePeriod":{"start":"2026-02","end":"2026-01-31"})");
+    observation("", R"("effectivePeriod":{"start":"2026-02-03","end":"2026-02"})");
+    observation("",
+                R"("effectivePeriod":{"start":"2026-02-03T10:00:00+02:00",)"
+                R"("end":"2026-02-03T09:00:00Z"})");
+    observation("extension[0]", R"("extension":[{"url":"http://a"}])");
+    observation("dataAbsentReason", R"("valueString":"a","dataAbsentReason":{"text":"b"})");
+    observation("reference", R"("subject":{"reference":"#p"})");
+    observation(
+        "", R"("subject":{"reference":"#p"},"contained":[{"resourceType":"Patient","id":"p"}])");
+    observation("periodUnit", R"("effectiveTiming":{"repeat":{"period":1}})");
+
+    const auto bundle = [](const char *place, const QByteArray &type, const QByteArray &entry) {
+        const QByteArray one = R"({"resource":{"resourceType":"Patient"})" + entry + '}';
+        QTest::addRow("%s %s", type.constData(), entry.constData())
+            << QByteArray(R"({"resourceType":"Bundle","type":")" + type + R"(","entry":[)" + one
+                          + (entry.contains("twice") ? ',' + one : QByteArray()) + "]}")
+            << QString::fromLatin1(place);
+    };
+    bundle("", "collection", R"(,"fullUrl":"http://a")");
+    bundle("fullUrl", "collection", "");
+    bundle("fullUrl", "collection", R"(,"fullUrl":"Patient/1")");
+    bundle("fullUrl", "collection", R"(,"fullUrl":"http://twice")");
+    bundle("request", "transaction", "");
+    bundle("", "transaction", R"(,"request":{"method":"POST","url":"Patient"})");
+    bundle("entry", "message", R"(,"fullUrl":"http://a")");
 }
 
 MILLRACE_TEST(TestFhirValidator)
