@@ -19,10 +19,10 @@ QStringList forbiddenTexts()
     const QStringList shared = {"sourceConnectorProperties", "destinationConnectorProperties",
                                 "pollConnectorProperties", "listenerConnectorProperties"};
     // These also name transformer step properties, icons, widgets, pages or JavaScript keywords, or
-    // occur in workspace files.
+    // occur in workspace files, or are ordinary words.
     const QStringList ambiguous = {
         "script",   "template", "contentType", "channelId", "async", "attachments", "className",
-        "encoding", "port",     "smtpHost",    "smtpPort",  "tls",   "servers"};
+        "encoding", "port",     "smtpHost",    "smtpPort",  "tls",   "servers",     "to"};
     QStringList texts = {"connect.connectors."};
     for (const ConnectorTypeInfo &type : builtinConnectors().typeInfos()) {
         texts << type.transportName << QString(type.propertiesClass).section('.', -1);

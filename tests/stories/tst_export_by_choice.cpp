@@ -18,6 +18,9 @@
 #include <QFileDialog>
 #include <QLineEdit>
 
+#include <QDialog>
+#include <QTreeWidget>
+
 namespace tst_export_by_choice {
 
 using namespace millrace;
@@ -152,6 +155,13 @@ private Q_SLOTS:
             keepQuestion("patientDataQuestion", "templateQuestion");
             QVERIFY(!outbound->content().contains(patient));
             QVERIFY(m_user->click(answer) && waitForIdle());
+            const auto *values = m_user->see<QTreeWidget>("templateValues");
+            QVERIFY(values);
+            m_user->keepScreen("secrets-template-values");
+            for (int row = 0; row < values->topLevelItemCount(); ++row)
+                values->topLevelItem(row)->setCheckState(0, Qt::Checked);
+            qobject_cast<QDialog *>(values->window())->accept();
+            QVERIFY(waitForIdle());
             QVERIFY(outbound->content().contains("PID|"));
         }
         QVERIFY(outbound->content().contains(patient));

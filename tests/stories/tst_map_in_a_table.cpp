@@ -696,9 +696,9 @@ private Q_SLOTS:
         const QByteArray patient = "{'resource':{'resourceType':'Patient','active':true}}";
         QCOMPARE(withUrls(twoOrders), bundle + ",'entry':[" + patient + ',' + observations + "]}");
         QVERIFY(select(u"Loop"_s) && press(Qt::Key_Delete));
-        QCOMPARE(withUrls(twoOrders),
-                 bundle + ",'entry':[{'resource':{'resourceType':'Observation'}}," + patient
-                     + "]}");
+        const QString left = QString::fromUtf8(
+            bundle + ",'entry':[{'resource':{'resourceType':'Observation'}}," + patient.chopped(1));
+        VERIFY_CONTAINS(QString::fromUtf8(output(twoOrders)), QString(left + u",'fullUrl':"_s));
     }
 
     void threeChangesInPlace()

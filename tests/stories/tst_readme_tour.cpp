@@ -47,9 +47,10 @@ private Q_SLOTS:
         user.type(u"msg['PID']['PID.13'] = '';"_s);
         QTRY_VERIFY_WITH_TIMEOUT(!user.content().contains(u"5550105"), pollTimeoutMs);
         QTRY_VERIFY_WITH_TIMEOUT(user.find<QAbstractButton>("reviewCount"), pollTimeoutMs);
-        QTRY_VERIFY_WITH_TIMEOUT(
-            user.find<QAbstractButton>("reviewCount")->text().contains(u"would change in 5 of 5"),
-            pollTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(user.find<QAbstractButton>("reviewCount")
+                                     ->text()
+                                     .contains(u"would become empty in 5 of 5"),
+                                 pollTimeoutMs);
         keepFrame("preview");
 
         QVERIFY(user.click("reviewCount"));

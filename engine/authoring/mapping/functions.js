@@ -1146,7 +1146,8 @@ MappingTable.csv = function(options) {
             return at;
         var present = e4x.array(row.children()).map(e4x.nameOf);
         at = present.concat(options.names.slice(present.length)).indexOf(name);
-        return at >= 0 ? at : MappingTable.fail('The Column names of the data type lack "' + name + '".');
+        return at >= 0 ? at : MappingTable.fail('The Column names of the data type lack "' + name + '".'
+            + (options.names.length > 0 ? '' : ' Choose "One message for each row" above the Inbound tree.'));
     }
     function widen(row, width) {
         for (var n = row.children().length(); n < width; n++)
@@ -1244,7 +1245,7 @@ MappingTable.csv = function(options) {
         if (rows.length > 0 && texts.length === 0)
             MappingTable.warn('missing-value', 'The message has only blank rows.');
         if (texts.some(function(text) { return text !== '' && text !== texts[0]; }))
-            MappingTable.refuse('several-values', 'The rows have different values.');
+            MappingTable.refuse('several-values', 'The rows have different values. Choose "One message for each row" above the Inbound tree, or add a loop.');
         return texts[0] || '';
     };
     return format;

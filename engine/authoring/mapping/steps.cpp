@@ -428,8 +428,11 @@ PropertyTree withRowTexts(PropertyTree document)
     if (list && (document.name == "transformer" || document.name == "responseTransformer")) {
         const Table table = readTable(document);
         const QByteArray code = writeProperties(*list);
-        const bool lacksFunctions = hasGeneratedRows(table.rows) && code.contains("MappingTable.")
-            && !code.contains("var MappingTable = ");
+        const auto lacks = [&code](const QByteArray &object) {
+            return code.contains(object + '.') && !code.contains("var " + object + " = ");
+        };
+        const bool lacksFunctions = hasGeneratedRows(table.rows)
+            && (lacks("MappingTable") || lacks(earlierFunctionsObject.toUtf8()));
         replaceCodeOfRows(*list, table.rows, table);
         std::erase_if(list->children, isHelperStep);
         if (!table.zone.isEmpty())

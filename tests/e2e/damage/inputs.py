@@ -338,7 +338,7 @@ def as4_payloads_are_not_joined(box):
 
 FUNCTIONS = (
     "// Functions for the steps of the mapping table.\nvar Mapping = {};"
-    + (TESTS.parent / "engine/authoring/mapping/functions.js").read_text()
+    + (TESTS / "e2e/data/mapping_functions_1_6.txt").read_text()
 )
 # The same as version 1.3 has saved them, whose warnings have no code.
 OLD_FUNCTIONS = re.sub(r"(Mapping\.warn(?: = function)?\()(code|'[a-z-]+'), ", r"\1", FUNCTIONS)

@@ -341,13 +341,13 @@ def a_template_that_changes_a_copy_is_reported(box):
 @check
 def mapping_functions_follow_a_script_that_reorders_segments(box):
     functions = (TESTS.parent / "engine/authoring/mapping/functions.js").read_text()
-    step = """var hl7 = Mapping.hl7('MSH PID (OBR (OBX NTE*))'), path = ['OBR', 0, 'OBX', 0, 'OBX.1'];
+    step = """var hl7 = MappingTable.hl7('MSH PID (OBR (OBX NTE*))'), path = ['OBR', 0, 'OBX', 0, 'OBX.1'];
         var before = hl7.read(msg, path), first = msg.OBX[0].copy();
         delete msg.OBX[0];
         msg.appendChild(first);
-        Mapping.warn('several-values', before + ' then ' + hl7.read(msg, path));"""
+        MappingTable.warn('several-values', before + ' then ' + hl7.read(msg, path));"""
     message = HL7 % 7 + "OBR|1\rOBX|a\rOBX|b\r"
-    (found,) = source_warnings(box, "var Mapping = {};" + functions + step, message)
+    (found,) = source_warnings(box, "var MappingTable = {};" + functions + step, message)
     assert "a then b" in found, found
 
 

@@ -18,9 +18,7 @@ from scripted_peers import Http, Peer, http_sender, reply
 from session import Session
 from warning_checks import HTTP, OK, RETRIES, Frames, codes_of, listener, tcp_sender
 
-FUNCTIONS = (
-    "var Mapping = {};" + (TESTS.parent / "engine/authoring/mapping/functions.js").read_text()
-)
+FUNCTIONS = "var Mapping = {};" + (TESTS / "e2e/data/mapping_functions_1_6.txt").read_text()
 
 
 def play(box, cases):

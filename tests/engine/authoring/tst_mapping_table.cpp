@@ -55,8 +55,8 @@ private Q_SLOTS:
                  "MappingTable.row = 'OBX-5';\n"
                  "var mappedValue = MappingTable.inbound.read(inItem1, ['value']);\n"
                  "MappingTable.outbound.write(outItem1, ['OBX.5'], mappedValue);");
-        QCOMPARE(run(u"mrn,test,value,units\n7,a,b,c\n8,a,b,c\n"_s),
-                 u"PID-2: The rows have different values."_s);
+        QVERIFY(run(u"mrn,test,value,units\n7,a,b,c\n8,a,b,c\n"_s)
+                    .startsWith(u"PID-2: The rows have different values. Choose"));
     }
 
     void mapsOrdersToABundle()
@@ -212,6 +212,8 @@ private Q_SLOTS:
         table.inbound.hasHeader = true;
         drop(copy("row[0]/last name", "names[0]"));
         QCOMPARE(run(u"\ufeffMRN, \"Last Name\"\r\n1,Doe\r\n"_s), uR"({"names":["Doe"]})"_s);
+        QCOMPARE(run(u"Results\n\nmrn,last name\n1,Doe\n"_s), uR"({"names":["Doe"]})"_s);
+        QVERIFY(sent(u"mrn,last name,x\n1,Doe\n"_s).startsWith("refused"));
         QVERIFY(run(u"1,Doe\n"_s).startsWith(u"The first row was skipped"));
 
         PropertyTree channel = inChannel();

@@ -256,7 +256,8 @@ void StepForm::addRow(const StepField &field)
     const int at = m_grid->rowCount();
     row.label = makeFormLabel(field.input == StepField::Input::Flag ? QString() : field.label,
                               row.input, m_grid->parentWidget());
-    row.label->setWordWrap(false);
+    constexpr qsizetype longLabel = 24; // It would leave its input no room beside the cases.
+    row.label->setWordWrap(field.label.size() > longLabel);
     row.label->setToolTip(field.help);
     row.problem = new ErrorLine(m_grid->parentWidget());
     row.problem->setWordWrap(true);

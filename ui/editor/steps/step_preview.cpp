@@ -212,8 +212,10 @@ void StepPreview::offerFields()
     m_trees.inbound()->setVariables(run ? variablesIn(*run, list.connector, {isMaskOn(), run})
                                         : QMap<QString, QString>());
 
-    // A stored message has been split off its batch already.
-    const bool isUnsplit = sample && m_session.sample().kind != PreviewSample::Kind::Stored;
+    // A stored message of one line has been split off its batch already.
+    const bool isUnsplit = sample
+        && (m_session.sample().kind != PreviewSample::Kind::Stored
+            || sample->message.content.trimmed().contains('\n'));
     m_trees.inbound()->setUnsplitSample(isUnsplit ? sample->message.content : QByteArray());
     m_trees.inbound()->setDebugging(m_session.state() == PreviewSession::State::Debugging);
     m_trees.inbound()->setPreviewed(input);

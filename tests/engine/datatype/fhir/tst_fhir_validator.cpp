@@ -109,7 +109,8 @@ void TestFhirValidator::findsTheOneMistake_data()
     QTest::newRow("too large")
         << QByteArray(R"("multipleBirthInteger": 2147483648)")
         << uR"(Patient.multipleBirthInteger: "2147483648" is not a valid integer)"_s;
-    QTest::newRow("Base64") << QByteArray(R"("photo": [{"data": "abc"}])")
+    QTest::newRow("Base64") << QByteArray(
+        R"("photo": [{"contentType": "image/png", "data": "abc"}])")
                             << uR"(Patient.photo[0].data: "abc" is not a valid base64Binary)"_s;
     QTest::newRow("required") << QByteArray(R"("communication": [{"preferred": true}])")
                               << uR"(Patient.communication[0].language: is required)"_s;

@@ -719,7 +719,9 @@ any flag is "HH")x"_s);
                 break;
             }
         }
-        m_editor->find<QDialog>("templateValuesDialog")->accept();
+        auto *values = qobject_cast<QDialog *>(QApplication::activeModalWidget());
+        QVERIFY(values && values->objectName() == u"templateValuesDialog");
+        values->accept();
         StepsEditor::settle();
         m_editor->activate();
         QCOMPARE(output().simplified().replace(' ', ""), json("{'n':'','text':''}"));

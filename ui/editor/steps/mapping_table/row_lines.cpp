@@ -269,8 +269,8 @@ SourceLine::SourceLine(SourcePlace place, const RowFormContext &context, QWidget
       m_addWhere(addLink("rowAddWhere", tr("+ where"),
                          [this] {
                              showWhere(ConditionDraft());
-                             m_where->setFocus();
                              this->context().changed();
+                             m_where->setFocus();
                          })),
       m_components(addCheckBox("rowComponents", tr("^ separates components"))),
       m_optional(addCheckBox("rowMatchOptional", tr("It is normal that none matches")))

@@ -84,6 +84,8 @@ private:
 /// A condition, or what follows the `where` of a source.
 class ConditionLine : public FormLine
 {
+    Q_DECLARE_TR_FUNCTIONS(millrace::ui::ConditionLine)
+
 public:
     enum class Use { Condition, Selection };
     ConditionLine(Use use, const RowFormContext &context, QWidget *parent);
@@ -102,6 +104,8 @@ private:
 /// A source, or one part of a join.
 class SourceLine : public FormLine
 {
+    Q_DECLARE_TR_FUNCTIONS(millrace::ui::SourceLine)
+
 public:
     SourceLine(SourcePlace place, const RowFormContext &context, QWidget *parent);
 
@@ -132,6 +136,8 @@ private:
 /// A conversion, with what becomes of a value that it cannot convert.
 class ConversionLine : public FormLine
 {
+    Q_DECLARE_TR_FUNCTIONS(millrace::ui::ConversionLine)
+
 public:
     ConversionLine(const RowFormContext &context, QWidget *parent);
 

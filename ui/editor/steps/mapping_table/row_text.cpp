@@ -795,7 +795,8 @@ Path withCurrentItems(Path path, const std::vector<Path> &lists)
 
 Result<Path> readField(const QString &text, const FieldLookup &lookup)
 {
-    const FoundField found = findField(text.trimmed(), lookup);
+    // As in a drag, the first item stands for any.
+    const FoundField found = findField(text.trimmed().replace(u"[]"_s, u"[0]"_s), lookup);
     if (found.path.empty())
         return notAField(text);
     return found.path;

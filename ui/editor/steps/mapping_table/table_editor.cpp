@@ -6,6 +6,7 @@
 #include "engine/authoring/mapping/fhir_rows.h"
 #include "engine/authoring/mapping/matched_items.h"
 #include "engine/authoring/mapping/own_segments.h"
+#include "engine/authoring/mapping/several_values.h"
 #include "engine/authoring/mapping/steps.h"
 #include "engine/base/literals.h"
 #include "ui/editor/preview/preview_pane.h"
@@ -84,8 +85,12 @@ bool loopsOverTypedItem(const mapping::DropChoice &choice, const QString &typed)
     return std::ranges::any_of(choice.newLoops, [&](const mapping::Loop &loop) {
         const mapping::Path &list = loop.target.empty() ? loop.source : loop.target;
         // In a template, the index of a segment or entry may say which one is to be repeated.
-        if (!choice.table.isInPlace && hl7Depth(loop.target) == 0)
-            return false;
+        // But name[0] is the first name, and not one for each.
+        if (!choice.table.isInPlace && hl7Depth(loop.target) == 0) {
+            const mapping::Source read{mapping::Source::Kind::Field, loop.source};
+            return usualPickOf(read, {}, choice.table) == mapping::UsualPick::FirstRepetition
+                && typed.contains(list.back().name + u"[0]"_s);
+        }
         // PID.9 is typed as PID-9.
         const QString item = QString(list.back().name).replace(u'.', u'-') + u'[';
         return typed.contains(item, Qt::CaseInsensitive);
