@@ -60,16 +60,23 @@ public:
     bool mergeWith(const QUndoCommand *next) override
     {
         const auto *other = static_cast<const EditCommand *>(next);
+        if (other->m_mergeKey != m_mergeKey || other->m_round != m_round)
+            return false;
+
         const auto &path = m_change.path;
         const auto &otherPath = other->m_change.path;
-        // The first keystroke may have created the element that later ones change.
-        const bool isWithin = otherPath.size() >= path.size()
-            && std::equal(path.begin(), path.end(), otherPath.begin());
-        if (other->m_mergeKey != m_mergeKey || other->m_round != m_round || !isWithin)
+        const auto [rest, otherRest] = std::ranges::mismatch(path, otherPath);
+        if (rest == path.end()) {
+            // The first keystroke may have created the element that later ones change.
+            elementAt(m_change.after, {otherRest, otherPath.end()}) = other->m_change.after;
+        } else if (otherRest == otherPath.end()) {
+            // A later keystroke may reach further, as when a rule starts to need its functions.
+            TreeChange wider = other->m_change;
+            elementAt(wider.before, {rest, path.end()}) = m_change.before;
+            m_change = std::move(wider);
+        } else {
             return false;
-        elementAt(m_change.after,
-                  {otherPath.begin() + std::ptrdiff_t(path.size()), otherPath.end()}) =
-            other->m_change.after;
+        }
         m_memoryAfter = other->m_memoryAfter;
         setObsolete(m_change.before == m_change.after); // The edits canceled out.
         return true;
