@@ -8,6 +8,8 @@
 The server must be on this machine. Each channel is removed from it again.
 """
 
+import itertools
+import operator
 import os
 import pathlib
 import re
@@ -56,7 +58,8 @@ def main():
     for folder in folders:
         if found := next(differences(admin, folder), None):
             different += 1
-            start = max(0, len(os.path.commonprefix([found[0] or "", found[1]])) - 60)
+            same = itertools.takewhile(bool, map(operator.eq, found[0] or "", found[1]))
+            start = max(0, sum(same) - 60)
             print(f"{folder.name}\n  OIE:      {(found[0] or '')[start:][:500]!r}")
             print(f"  Millrace: {found[1][start:][:200]!r}")
     print(f"{len(folders) - different} of {len(folders)} tables give the same output")
