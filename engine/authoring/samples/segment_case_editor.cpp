@@ -266,6 +266,20 @@ private:
         return text;
     }
 
+    // With the sample's count in SE01, a case would fail whatever the step does.
+    Segments recounted(Segments segments) const
+    {
+        if (m_marks.isHl7)
+            return segments;
+        int count = 0;
+        for (CaseSegment &segment : segments) {
+            count = segment.name() == u"ST" ? 1 : count + 1;
+            if (segment.name() == u"SE" && segment.fields.size() > 1)
+                segment.fields[1] = QByteArray::number(count);
+        }
+        return segments;
+    }
+
     std::optional<QByteArray> withValue(const CasePlace &place, const QByteArray &value) const
     {
         if (place.field == 0)
@@ -288,7 +302,7 @@ private:
         Segments segments = m_segments;
         std::erase_if(segments,
                       [&](const CaseSegment &one) { return one.name() == place.segment; });
-        return textOf(segments);
+        return textOf(recounted(std::move(segments)));
     }
 
     // All items are copied, so that a `where` finds two of whichever it selects.
@@ -336,7 +350,7 @@ private:
             std::transform(std::ranges::find_if(m_segments, beginsOrder, &CaseSegment::name),
                            m_segments.end(), std::back_inserter(segments), copyOf);
         }
-        return textOf(segments);
+        return textOf(recounted(std::move(segments)));
     }
 
     std::optional<QByteArray> withParts(const CasePlace &place, const QByteArray &value) const

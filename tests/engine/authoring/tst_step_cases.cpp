@@ -148,6 +148,12 @@ private Q_SLOTS:
             "*260102*0830*^*00501*000000001*0*P*:~\nST*837*1~\nNM1*IL*1*DOE~\nSE*3*1~";
         QCOMPARE(casesOf(subjectOf(u"msg['NM1']['NM1.03']"_s, u"EDI/X12"_s), x12),
                  u"This sample=DOE | Empty= | No NM1= | Second NM1=DOE;DOF | With parts=DOE:B:C"_s);
+        const CaseSubject name = subjectOf(u"msg['NM1']['NM1.03']"_s, u"EDI/X12"_s);
+        const QByteArray twoSets = x12 + "ST*837*2~REF*X~SE*3*2~";
+        QVERIFY(messageOf(name, twoSets, StepCase::Kind::Absent)
+                    .endsWith("SE*2*1~ST*837*2~REF*X~SE*3*2~"));
+        QVERIFY(messageOf(name, twoSets, StepCase::Kind::RepeatedSegment)
+                    .endsWith("SE*4*1~ST*837*2~REF*X~SE*3*2~"));
     }
 
     void unsuitableSamplesHaveNoCases()
