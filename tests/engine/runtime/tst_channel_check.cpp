@@ -850,7 +850,7 @@ void TestChannelCheck::goldenChannelsRaiseNoFalseAlarm()
                 comparedPatterns << problem.where.section(u'"', 1, 1);
                 continue;
             }
-            static const QByteArrayList alarming{"ambiguous-target",
+            static const QByteArrayList alarming{"former-table-rows",
                                                  "cannot-append",
                                                  "file-name-not-unique",
                                                  "file-read-again",
