@@ -2,7 +2,7 @@
 #pragma once
 
 /// \file
-/// How commands and the UI find a running engine. See docs/reference/attaching.md.
+/// How commands and the UI find a running engine. See docs/reference/operations.md.
 
 #include "engine/services/rpc/transport.h"
 

@@ -4,7 +4,7 @@
 /// \file
 /// The values that a new channel or connector starts with, in the window, the templates and the
 /// commands. They are those of OIE, unless that would lose, repeat, reorder or expose messages; see
-/// docs/reference/starting_values.md. The functions are thread-safe and cannot fail.
+/// docs/reference/connectors.md. The functions are thread-safe and cannot fail.
 
 #include "engine/model/config/connector_type_info.h"
 

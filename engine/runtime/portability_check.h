@@ -2,7 +2,7 @@
 #pragma once
 
 /// \file
-/// Warns about what works here but not in OIE 4.5.2; see docs/reference/portability.md. The
+/// Warns about what works here but not in OIE 4.5.2; see docs/compatibility.md. The
 /// functions run no script, read the files of External Scripts, and can be called from any thread.
 
 #include "engine/channel/validation/channel_check.h"

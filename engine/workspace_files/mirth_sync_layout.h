@@ -7,7 +7,7 @@ namespace millrace {
 
 /// The layout of mirthSync 2 and 3, in which OIE teams keep their channels. Its files are edited in
 /// place, so that `mirthsync push` still works. What OIE does not have, such as tests, is in the
-/// folder "Millrace", which mirthSync ignores. See docs/reference/mirthsync.md.
+/// folder "Millrace", which mirthSync ignores. See docs/reference/history.md.
 class MirthSyncLayout final : public FolderLayout
 {
 public:

@@ -3,7 +3,7 @@
 
 /// \file
 /// The senders, channels and receivers of a workspace, as a graph. The types are plain values. The
-/// functions are thread-safe and cannot fail. See docs/reference/site_map.md.
+/// functions are thread-safe and cannot fail. See docs/reference/dashboard.md.
 
 #include "engine/api/engine_services.h"
 #include "engine/model/messaging/as4.h"

@@ -27,7 +27,7 @@ struct SiteReport
 /// Is near the start of every report.
 inline constexpr char reportMarker[] = "<meta name=generator content=\"millrace report\">";
 
-/// Describes all saved channels. See docs/reference/site_map.md for what is left out. Blocks while
+/// Describes all saved channels. See docs/reference/dashboard.md for what is left out. Blocks while
 /// they are validated and the map is laid out. Fails with Stopped, or with Io if the engine cannot
 /// be asked. Thread-safe.
 Result<SiteReport> makeReport(const EngineServices &services, const ReportRequest &request,

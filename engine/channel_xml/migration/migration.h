@@ -12,7 +12,7 @@ namespace millrace {
 QVersionNumber declaredVersion(const PropertyTree &tree);
 
 /// Converts the parts of an export that versions 2.0 to 3.4 wrote to the current format, keeping
-/// their behavior. Older and newer parts are left unchanged. See docs/reference/migration.md.
+/// their behavior. Older and newer parts are left unchanged. See docs/reference/channel_files.md.
 ///
 /// Returns the migration report, which is empty if nothing was converted and quotes no setting's
 /// value. Cannot fail: malformed values are carried over for validation to refuse. Reentrant.

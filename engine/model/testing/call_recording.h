@@ -2,7 +2,7 @@
 #pragma once
 
 /// \file
-/// Recorded outside calls and their file format, which docs/reference/recorded_calls.md describes.
+/// Recorded outside calls and their file format, which docs/reference/testing.md describes.
 /// The functions are thread-safe.
 
 #include "engine/base/literals.h"

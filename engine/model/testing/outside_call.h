@@ -3,7 +3,7 @@
 
 /// \file
 /// The calls with which scripts reach outside their channel, and their answers. All types are plain
-/// values, and no function can fail. See docs/reference/recorded_calls.md.
+/// values, and no function can fail. See docs/reference/testing.md.
 
 #include "engine/model/values/value.h"
 

@@ -191,7 +191,7 @@ struct PreviewScriptError
 };
 
 /// A place where a run has had a result that it would not have on OIE. See
-/// docs/reference/portability.md.
+/// docs/compatibility.md.
 struct OieDifference
 {
     Diagnostic diagnostic; ///< What OIE does. It never quotes a value.

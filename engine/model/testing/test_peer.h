@@ -3,7 +3,7 @@
 
 /// \file
 /// The settings and results of the test sender and listener, as plain values. See
-/// docs/reference/test_sender.md.
+/// docs/reference/testing.md.
 
 #include "engine/base/ids.h"
 #include "engine/base/literals.h"

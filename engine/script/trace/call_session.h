@@ -13,7 +13,7 @@
 namespace millrace {
 
 /// The outside calls of one preview: which of them really happen, the recorded answers to the
-/// others, and the new recording. It makes no call itself. See docs/reference/recorded_calls.md.
+/// others, and the new recording. It makes no call itself. See docs/reference/testing.md.
 ///
 /// No operation can fail. Thread-safe.
 class CallSession

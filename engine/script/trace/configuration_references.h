@@ -12,7 +12,7 @@
 namespace millrace {
 
 /// Writes the values of a configuration map as their `${key}`, for texts that can end up in git.
-/// Any entry may be a secret, whatever its name. See docs/reference/recorded_calls.md.
+/// Any entry may be a secret, whatever its name. See docs/reference/testing.md.
 ///
 /// No operation can fail. Immutable and thread-safe.
 class ConfigurationReferences

@@ -3,7 +3,7 @@
 
 /// \file
 /// Converts the arguments and results of the services to JSON and back, without loss. See
-/// docs/reference/attaching.md for the forms. Everything here is reentrant.
+/// docs/internals/formats.md for the forms. Everything here is reentrant.
 
 #include "engine/base/blob.h"
 #include "engine/base/literals.h"

@@ -3,7 +3,7 @@
 
 /// \file
 /// The messages between an engine and its clients: JSON-RPC 2.0, one message per line. See
-/// docs/reference/attaching.md. The functions are reentrant.
+/// docs/internals/formats.md. The functions are reentrant.
 
 #include "engine/api/engine_services.h"
 #include "engine/model/workspace/endpoint.h"
