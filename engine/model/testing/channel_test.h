@@ -131,7 +131,7 @@ struct HistoryDifference
     struct Example
     {
         MessageId messageId = 0;
-        TestDifference difference;
+        TestDifference difference; ///< Its count is that of all places in its part.
     };
 
     QString field; ///< Such as "OBX[*]-5" or "d2/status". It is also the rule that ignores it.

@@ -40,6 +40,9 @@ struct TestDifference
     std::optional<QString> expected; ///< Unset if there was no such value.
     std::optional<QString> actual;
     bool isIgnored = false;
+    /// How many differences it stands for. Of many in one field of a list, such as "OBX[*]-5", a
+    /// comparison may describe only the first ones. The last of those then counts the rest.
+    qint64 count = 1;
 
     /// Returns the name of the value. It is also the rule that ignores it.
     QString path() const

@@ -611,7 +611,7 @@ STRUCT(TestDraft, test, storedReplies);
 STRUCT(Deidentified, draft, replaced, unverified);
 STRUCT(TestObstacle, text, blocked, unrecorded, receivers);
 STRUCT(TestRecording, obstacle, results, proposedRules, calls, assumptions);
-STRUCT(TestDifference, part, field, expected, actual, isIgnored);
+STRUCT(TestDifference, part, field, expected, actual, isIgnored, count);
 STRUCT(TestOutcome, obstacle, differences, actual, milliseconds, oieDifferences, scriptsNotRun);
 STRUCT(HistoryDifference::Example, messageId, difference);
 STRUCT(HistoryDifference, field, isIgnored, count, parts, examples, explanation);
