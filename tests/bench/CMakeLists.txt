@@ -19,6 +19,9 @@ millrace_add_test_tool(bench_window HOT
     DEPENDS millrace_ui_shell millrace_services
     SOURCES bench_window.cpp stall_meter.cpp)
 target_link_options(bench_window PRIVATE -rdynamic) # for function names in stack traces
+millrace_add_test_tool(bench_window_task
+    DEPENDS millrace_ui_shell millrace_services millrace_rpc
+    SOURCES bench_window_task.cpp)
 millrace_add_test_tool(bench_preview HOT
     DEPENDS millrace_ui_shell millrace_services
     SOURCES bench_preview.cpp stall_meter.cpp)

@@ -42,7 +42,6 @@ import xml.etree.ElementTree as ET
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 from bench_oie import Oie
-from bench_site import build_no_sync
 from driver import TESTS, Millrace, load_channel, reserve_port
 from harness import DESTINATION, SOURCE, use_connector
 
@@ -139,6 +138,15 @@ def build_client(tools):
         check=True,
     )
     (tools / "oru.hl7").write_bytes(oru())
+
+
+def build_no_sync(folder):
+    """Returns a library for LD_PRELOAD that disables syncs."""
+    shim = pathlib.Path(folder, "no_sync.so")
+    code = "".join(f"int {f}() {{ return 0; }}" for f in ("fsync", "fdatasync", "sync_file_range"))
+    command = ["cc", "-shared", "-fPIC", "-w", "-o", shim, "-xc", "-"]
+    subprocess.run(command, input=code, text=True, check=True)
+    return shim
 
 
 class Cell(contextlib.ExitStack):

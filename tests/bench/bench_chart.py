@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Draws the results of `bench.py --json` or `bench_site.py --json` as an SVG bar chart of messages/s.
+"""Draws the results of `bench.py --json` as an SVG bar chart of messages/s.
 
-bench_chart.py RESULTS.json CHART.svg [--title TEXT] [--baseline-name TEXT]
+bench_chart.py RESULTS.json CHART.svg [--title TEXT]
 """
 
 import argparse
@@ -36,13 +36,6 @@ def modes_chart(results, title):
         for cell in results["cells"]
     ]
     return chart(title or "Messages per second, " + TITLES[results["workload"]], series, rows)
-
-
-def site_chart(table, title, baseline):
-    names = {"msg/s": "Millrace", "baseline": baseline, "oie": "OIE"}
-    series = {key: name for key, name in names.items() if all(key in row for row in table.values())}
-    rows = [(workload, "", [row[key] for key in series]) for workload, row in table.items()]
-    return chart(title or "Messages per second", series, rows)
 
 
 def chart(title, series, rows):
@@ -86,13 +79,8 @@ def main():
     parser.add_argument("results", type=pathlib.Path)
     parser.add_argument("chart", type=pathlib.Path)
     parser.add_argument("--title")
-    parser.add_argument("--baseline-name", default="Baseline")
     args = parser.parse_args()
-    results = json.loads(args.results.read_text())
-    if "site" in results:
-        svg = site_chart(results["site"], args.title, args.baseline_name)
-    else:
-        svg = modes_chart(results, args.title)
+    svg = modes_chart(json.loads(args.results.read_text()), args.title)
     args.chart.write_text(svg, encoding="utf-8")
 
 

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Measures how much disk a stored message takes, with the channels of bench_site.py.
+"""Measures how much disk a stored message takes, with the channels in channels/site.
 
     bench_disk.py --millrace BIN [--baseline BIN] [--workloads a,b] [--messages 1024] [--mode PRODUCTION]
 

@@ -51,7 +51,7 @@ class Hospital:
         return self.senders[-1]
 
     def add_benchmark(self, name, file, sender=None, receiver=None):
-        """Adds a channel of bench_site.py."""
+        """Adds a channel of tests/bench/channels/site."""
         channel = ET.parse(TESTS / f"bench/channels/site/{file}.xml").getroot()
         self.channels[name] = channel
         apply_settings(channel, {"id": name, "name": name})

@@ -1,17 +1,30 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Senders and receivers, and the comparison of their records. Nothing here asks the engine."""
 
+import base64
 import collections
 import json
+import random
 import re
 import select
 import time
 
-from bench_site import DOCUMENT, RESULTS
 from driver import Mllp, accepted, adt, reserve_port
 from failing_peers import MllpPeer
 
 PATIENCE = 300  # seconds
+HEAD = (
+    "MSH|^~\\&|LAB|HOSP|EHR|HOSP|20260102030405||ORU^R01|@ID@|P|2.5\r"
+    "PID|1||100001^^^HOSP^MR||testfamily^GIVEN||19700101|F\rOBR|1|O1|F1|PANEL^Panel\r"
+)
+RESULTS = HEAD + "".join(
+    f"OBX|{n}|NM|T{n * 97}^Test  number {n}||{n}.5|mg/dL|1-50|N|||F|||2026010203{n:02}00\r"
+    for n in range(1, 31)
+)
+DOCUMENT = (
+    HEAD
+    + f"OBX|1|ED|DOC||^AP^PDF^Base64^{base64.b64encode(random.Random(1).randbytes(300_000)).decode()}\r"
+)
 
 
 def label(number):
