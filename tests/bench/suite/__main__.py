@@ -3,14 +3,16 @@
 
     python3 tests/bench/suite --millrace BIN [--oie URL] [--window BIN] [--json FILE] [ROW...]
     python3 tests/bench/suite --json FILE --write-docs
+    python3 tests/bench/suite --oie URL --oie-warm-up SECONDS
 
 Without names, all rows run; --list prints them. A row reports the median time, CPU time and peak
 memory of up to nine runs. These include the engine and the command or window, but not the peers.
 The exit code is 1 if an output is wrong.
 
 --oie         Also runs the rows that it can in an Open Integration Engine on this machine (see
-              bench_oie.py). All of them first run for --oie-warm-up seconds each, unless
-              rows are named, and each does so again before it is timed. Its usage statistics are turned off.
+              bench_oie.py), each after --oie-warm-up seconds. Turns its usage statistics off.
+              Without --millrace, this only warms it up with each row. Do that first: on two
+              cores, a new JVM needs many minutes to compile OIE, and is far slower until then.
 --window      The program bench_window_task. Without it, the rows of the window are left out.
 --json        Adds the results to this file, so that single rows can be timed again.
 --write-docs  Writes the tables of docs/reference/performance.md and README.md from that file.
@@ -47,13 +49,17 @@ OWN_WARM_UP = 0.2  # seconds
 
 
 def warm_up_oie(options):
-    """Runs each workload, so that the JVM has compiled what they share before the first counts."""
+    """Runs each workload, and prints how much of its CPU time the JVM still needs to compile."""
     for kind in SCENES:
         if methods := [method for method in kind.rows() if method.row.in_oie]:
             with kind(options, kind.usual, options.oie) as scene:
                 scene.set_up()
                 for method in methods:
-                    scene.repeat(method, options.oie_warm_up)
+                    figures = scene.measure(method, options.oie_warm_up)
+                    share = figures["compiling"] / figures["cpu"]
+                    print(
+                        f"{method.row.name:17}{figures['seconds']:7.2f} s{share:6.0%}", flush=True
+                    )
 
 
 def time_scene(kind, methods, options, oie):
@@ -123,10 +129,6 @@ def run(options, results):
 
     results["run"] = results.get("run", {}) | describe_run(options)
     start, failed = time.monotonic(), []
-    if options.oie:
-        options.oie.turn_off_usage_statistics()
-        if not options.rows:
-            warm_up_oie(options)
     print(tables.TERMINAL_HEAD)
     for kind in SCENES:
         methods = selected_rows(kind, options)
@@ -169,8 +171,12 @@ def main():
         return print(*names, IDIOMS, sep="\n")
     if unknown := set(options.rows) - {*names, IDIOMS}:
         parser.error(f"unknown rows: {sorted(unknown)}")
+    if options.oie:
+        options.oie.turn_off_usage_statistics()
+    if options.oie and not options.millrace:
+        return warm_up_oie(options)
     if not options.millrace and not (options.json and options.write_docs):
-        parser.error("give --millrace, or --json with --write-docs")
+        parser.error("give --millrace, --oie, or --json with --write-docs")
 
     is_continued = options.json and options.json.exists()
     results = json.loads(options.json.read_text()) if is_continued else {"rows": {}}

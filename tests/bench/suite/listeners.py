@@ -3,6 +3,7 @@
 
 import json
 import os
+import re
 import subprocess
 import xml.etree.ElementTree as ET
 from xml.sax.saxutils import escape
@@ -268,7 +269,7 @@ class Dicom(Listening):
         listener = {"host": "127.0.0.1", "port": self.port} | self.NO_DELAY
         source = "DICOM Listener", "DICOMReceiver", listener
         destination = "DICOM Sender", "DICOMDispatcher", {"port": archive_port} | self.NO_DELAY
-        step = "msg['tag00100020'] = 'X' + msg['tag00100020'].toString().substring(1);"
+        step = "var id = msg['tag00100020'][0]; id.setChildren('X' + id.toString().substring(1));"
         self.deploy(channels.write_channel(self, "bench", "DICOM", source, destination, step))
 
     @row("dicom", "DICOM to DICOM, with an edit", in_oie=True)
@@ -284,7 +285,8 @@ class Dicom(Listening):
         for file in self.archive.iterdir():
             file.unlink()
         assert sorted(image[-len(pixels[0]) :] for image in images) == sorted(pixels), "pixels"
-        assert all(b"\x10\0\x20\0\x0a\0\0\0X" in image for image in images), "the edit is missing"
+        edited_id = re.compile(rb"\x10\0\x20\0....X\d{9}", re.S)  # In either transfer syntax.
+        assert all(map(edited_id.search, images)), images[0][300:600]
 
 
 SCENES = [Relay, Hub, Many, Fhir, Table, Document, Http, Soap, Xslt, X12, Dicom]

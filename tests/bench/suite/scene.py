@@ -89,12 +89,15 @@ class Scene(Sandbox):
         self._figures = figures = {"cpu": 0, "peak": 0}
         if pid and not self.oie:
             pathlib.Path(f"/proc/{pid}/clear_refs").write_text("5")  # Resets the peak.
+        compiled = self.oie and self.oie.compiler_seconds()
         cpu, start = pid and cpu_seconds(pid), time.monotonic()
         yield figures
         figures.setdefault("seconds", time.monotonic() - start)
         if pid:
             figures["cpu"] += cpu_seconds(pid) - cpu
             figures["peak"] += peak_megabytes(pid)
+        if self.oie:
+            figures["compiling"] = max(0, self.oie.compiler_seconds() - compiled)
 
     def execute(self, command, code=0, **options):
         """Runs a program whose CPU time and memory count, and returns its standard output."""
@@ -120,14 +123,11 @@ class Scene(Sandbox):
         with self.timed():
             return self.execute(self.command(*words), code)
 
-    def repeat(self, method, seconds):
-        deadline = time.monotonic() + seconds
-        while time.monotonic() < deadline:
-            method(self)
-
     def measure(self, method, warm_up):
         """Runs a row for `warm_up` seconds, and returns the medians of the next runs."""
-        self.repeat(method, warm_up)
+        deadline = time.monotonic() + warm_up
+        while time.monotonic() < deadline:
+            method(self)
         runs, deadline = [], time.monotonic() + ENOUGH_SECONDS
         while not runs or (len(runs) < MOST_RUNS and time.monotonic() < deadline):
             method(self)

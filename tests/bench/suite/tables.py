@@ -108,6 +108,17 @@ def idioms_text(results):
     ) + markdown(("Idiom", "µs", "Times OIE"), lines, 1)
 
 
+def compiling_share(rows):
+    """Returns the part of OIE's measured CPU time that its JVM has spent on compiling."""
+    runs = [run for row in rows.values() for run in row.get("oie", {}).values()]
+    return sum(run["compiling"] for run in runs) / sum(run["cpu"] for run in runs)
+
+
+def warmth_text(results):
+    share = compiling_share(results["rows"])
+    return f"While OIE was timed, its JVM still spent {share:.0%} of its CPU time on compiling.\n"
+
+
 def machine_text(results):
     run = results["run"]
     return (
@@ -135,7 +146,12 @@ def headlines(results):
 
 
 def write_docs(results):
-    texts = {"machine": machine_text, "headline": headlines, "idioms": idioms_text}
+    texts = {
+        "machine": machine_text,
+        "headline": headlines,
+        "idioms": idioms_text,
+        "warmth": warmth_text,
+    }
 
     def filled(found):
         name = found[2]
