@@ -66,6 +66,10 @@ public:
         const std::vector<MessageSelection> &searches) = 0;
     /// Returns a message with all stored contents and maps.
     virtual QFuture<Result<Message>> loadMessage(const ChannelId &id, MessageId messageId) = 0;
+    /// Like loadMessage() for the first of `messageIds`, which must be ascending and not empty. The
+    /// result goes on with the next ones, as long as they can be read and take little memory.
+    virtual QFuture<Result<std::vector<Message>>> loadMessages(
+        const ChannelId &id, const std::vector<MessageId> &messageIds) = 0;
     /// Returns an attachment with its content.
     virtual QFuture<Result<Attachment>> attachment(const ChannelId &id, MessageId messageId,
                                                    const QString &attachmentId) = 0;
@@ -166,6 +170,7 @@ Q_SIGNALS:
     X(send, 2, Status)                                                                             \
     X(findMessages, 1, Nothing)                                                                    \
     X(loadMessage, 2, Nothing)                                                                     \
+    X(loadMessages, 2, Nothing)                                                                    \
     X(attachment, 3, Nothing)                                                                      \
     X(messageIds, 3, Nothing)                                                                      \
     X(errorGroups, 1, Nothing)                                                                     \

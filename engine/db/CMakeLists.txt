@@ -7,6 +7,7 @@ millrace_add_module(millrace_db
         PkgConfig::libpq
     SOURCES
         engine_presence.cpp
+        fetched_rows.cpp
         group_writer.cpp
         jdbc_url.cpp
         postgres_connection.cpp

@@ -128,10 +128,11 @@ Result<void> GroupWriter::waitFor(Work &job)
     return job.result;
 }
 
-// Qt SQL ties queries to the thread that opened the connection.
+// Qt SQL, which runs the queries on PostgreSQL, ties them to the thread that opened the connection.
 bool GroupWriter::runsOnAnyThread(const Work &job) const
 {
-    return job.write && job.write->needs != SqlWrite::Needs::Queries && hasUsableConnection();
+    return job.write && hasUsableConnection()
+        && (job.write->needs != SqlWrite::Needs::Queries || m_connection->isSqlite());
 }
 
 // Returns true if the writer's own thread must process the queue now.

@@ -406,6 +406,24 @@ Result<std::unique_ptr<SqlStatement>> PostgresConnection::prepare(const QByteArr
         std::make_unique<PostgresStatement>(*this, name, parameters));
 }
 
+Result<QSqlQuery> PostgresConnection::fetchAll(const QString &sql, const QVariantList &values)
+{
+    QSqlQuery query(m_database);
+    bool ok = true;
+    if (values.isEmpty()) {
+        ok = query.exec(sql);
+    } else {
+        ok = query.prepare(sql);
+        for (qsizetype i = 0; ok && i < values.size(); ++i)
+            query.bindValue(int(i), values[i]);
+        ok = ok && query.exec();
+    }
+
+    if (!ok)
+        return failure(query.lastError());
+    return query;
+}
+
 Result<void> PostgresConnection::scanRaw(const QByteArray &sql, int rowsPerFetch,
                                          const std::function<void(const RawRow &)> &visit)
 {

@@ -50,6 +50,7 @@ protected:
     Result<void> begin(TransactionKind kind) override;
     Result<void> commit() override;
     Result<void> rollBack() override;
+    Result<QSqlQuery> fetchAll(const QString &sql, const QVariantList &values) override;
     Error failure(const QSqlError &error) override;
 
 private:

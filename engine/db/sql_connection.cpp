@@ -56,28 +56,7 @@ void SqlConnection::joinThread()
 Result<QSqlQuery> SqlConnection::query(const QString &sql, const QVariantList &values)
 {
     RETURN_IF_ERROR(flush());
-    QSqlQuery query(m_database);
-    bool ok = true;
-    if (values.isEmpty()) {
-        ok = query.exec(sql);
-    } else {
-        ok = query.prepare(sql);
-        for (qsizetype i = 0; ok && i < values.size(); ++i)
-            query.bindValue(int(i), values[i]);
-        ok = ok && query.exec();
-    }
-
-    // QSqlQuery::next() returns false both at the end and on a damaged page, so fetch all rows
-    // here.
-    if (ok && !m_dialect.buffersResults && query.isSelect()) {
-        query.last();
-        ok = !query.lastError().isValid();
-        query.seek(QSql::BeforeFirstRow);
-    }
-
-    if (!ok)
-        return failure(query.lastError());
-    return query;
+    return fetchAll(sql, values);
 }
 
 Result<void> SqlConnection::scan(const QString &sql, int rowsPerFetch, const RowVisitor &visit)

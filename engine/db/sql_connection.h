@@ -66,8 +66,8 @@ protected:
 
 /// A connection to a SQLite or PostgreSQL database.
 ///
-/// query() uses Qt SQL and `?` parameters. prepare() uses the database's C API, which binds much
-/// faster, and `?1`, `?2` parameters. SqlDialect has the differences between the databases.
+/// query() takes Qt's values for `?` parameters. prepare() binds much faster, and has `?1`, `?2`
+/// parameters. SqlDialect has the differences between the databases.
 ///
 /// Operations fail with Busy (lock conflict), Corrupt (damaged database), Invalid (rejected values)
 /// or Io (anything else, including bad SQL). Use from one thread at a time. Qt additionally
@@ -109,6 +109,7 @@ public:
     virtual std::chrono::milliseconds lockTimeout() const { return {}; }
 
     /// Runs a query and fetches all its rows, so that an error cannot look like the end of them.
+    /// SQLite compiles a recurring `sql` only once, so put what varies into `values`.
     Result<QSqlQuery> query(const QString &sql, const QVariantList &values = {});
     /// Receives the current row of a scan(). An error ends the scan and is returned from it.
     using RowVisitor = std::function<Result<void>(const QSqlQuery &row)>;
@@ -157,7 +158,9 @@ protected:
     virtual Result<void> begin(TransactionKind kind) = 0;
     virtual Result<void> commit() = 0;
     virtual Result<void> rollBack() = 0;
-    /// Converts the error of a failed query().
+    /// Implements query().
+    virtual Result<QSqlQuery> fetchAll(const QString &sql, const QVariantList &values) = 0;
+    /// Converts the error of a failed QSqlQuery.
     virtual Error failure(const QSqlError &error) = 0;
 
     QSqlDatabase m_database;

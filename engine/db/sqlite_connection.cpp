@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/base/private_files.h"
+#include "engine/db/fetched_rows.h"
 
 #include <QFile>
 #include <QFileInfo>
@@ -30,6 +31,8 @@ namespace millrace {
 namespace {
 
 constexpr int sqliteBusyMilliseconds = 5000; // The default of Qt's driver.
+// Limits the SQL of the cached queries, in characters. That is about 100 usual ones.
+constexpr qsizetype sqliteCachedSqlLength = 16'000;
 
 Error sqliteError(sqlite3 *handle, int code)
 {
@@ -206,7 +209,125 @@ private:
     sqlite3_stmt *m_statement;
 };
 
+// Binds like Qt's driver, and does not copy bytes or text.
+int bindSqliteValue(sqlite3_stmt *statement, int parameter, const QVariant &value)
+{
+    const auto bindText = [&](const QString &text, sqlite3_destructor_type ownership) {
+        if (text.isNull())
+            return sqlite3_bind_null(statement, parameter);
+        return sqlite3_bind_text64(
+            statement, parameter, reinterpret_cast<const char *>(text.constData()),
+            sqlite3_uint64(text.size()) * sizeof(QChar), ownership, SQLITE_UTF16);
+    };
+    if (value.isNull())
+        return sqlite3_bind_null(statement, parameter);
+
+    switch (value.typeId()) {
+    case QMetaType::Bool:
+    case QMetaType::Int:
+    case QMetaType::UInt:
+    case QMetaType::LongLong: return sqlite3_bind_int64(statement, parameter, value.toLongLong());
+    case QMetaType::Double: return sqlite3_bind_double(statement, parameter, value.toDouble());
+    case QMetaType::QByteArray: {
+        const auto &bytes = *static_cast<const QByteArray *>(value.constData());
+        if (bytes.isNull())
+            return sqlite3_bind_null(statement, parameter);
+        return sqlite3_bind_blob64(statement, parameter, bytes.constData(),
+                                   sqlite3_uint64(bytes.size()), SQLITE_STATIC);
+    }
+    case QMetaType::QString:
+        return bindText(*static_cast<const QString *>(value.constData()), SQLITE_STATIC);
+    default: return bindText(value.toString(), SQLITE_TRANSIENT);
+    }
+}
+
+// Converts like Qt's driver.
+QVariant sqliteValueAt(sqlite3_stmt *statement, int column)
+{
+    switch (sqlite3_column_type(statement, column)) {
+    case SQLITE_NULL: return QVariant(QMetaType::fromType<QString>());
+    case SQLITE_INTEGER: return qint64(sqlite3_column_int64(statement, column));
+    case SQLITE_FLOAT: return sqlite3_column_double(statement, column);
+    case SQLITE_BLOB: {
+        const auto *bytes = static_cast<const char *>(sqlite3_column_blob(statement, column));
+        return QByteArray(bytes, sqlite3_column_bytes(statement, column));
+    }
+    default: {
+        const auto *text = static_cast<const QChar *>(sqlite3_column_text16(statement, column));
+        return QString(text, sqlite3_column_bytes16(statement, column) / qsizetype(sizeof(QChar)));
+    }
+    }
+}
+
 } // namespace
+
+// A compiled statement of fetchAll(). Between its runs, it holds neither a lock nor any values.
+class SqliteConnection::Query
+{
+public:
+    static Result<std::unique_ptr<Query>> compile(sqlite3 *handle, const QString &sql)
+    {
+        const QByteArray utf8 = sql.toUtf8();
+        auto query = std::make_unique<Query>();
+        const char *rest = nullptr;
+        const int code = sqlite3_prepare_v2(handle, utf8.constData(), int(utf8.size() + 1),
+                                            &query->m_statement, &rest);
+        if (code != SQLITE_OK)
+            return sqliteError(handle, code);
+        if (!query->m_statement || !QByteArrayView(rest).trimmed().isEmpty())
+            return Error{ErrorCode::Io, u"database: a query must be one statement"_s};
+        return query;
+    }
+
+    Query() = default;
+    ~Query() { sqlite3_finalize(m_statement); }
+    Q_DISABLE_COPY_MOVE(Query)
+
+    Result<FetchedRows> run(const QVariantList &values)
+    {
+        if (values.size() != sqlite3_bind_parameter_count(m_statement))
+            return Error{ErrorCode::Io, u"database: a query has the wrong number of values"_s};
+
+        sqlite3 *handle = sqlite3_db_handle(m_statement);
+        const auto release = qScopeGuard([this] {
+            sqlite3_reset(m_statement);
+            sqlite3_clear_bindings(m_statement);
+        });
+        for (int at = 0; at < values.size(); ++at) {
+            if (const int code = bindSqliteValue(m_statement, at + 1, values[at]);
+                code != SQLITE_OK)
+                return sqliteError(handle, code);
+        }
+
+        int code = sqlite3_step(m_statement);
+        FetchedRows rows{.columns = columns()};
+        for (; code == SQLITE_ROW; code = sqlite3_step(m_statement)) {
+            for (int column = 0; column < rows.columns.size(); ++column)
+                rows.values.append(sqliteValueAt(m_statement, column));
+        }
+        if (code != SQLITE_DONE)
+            return sqliteError(handle, code);
+        rows.changedRows = sqlite3_changes(handle);
+        return rows;
+    }
+
+private:
+    // A step compiles the statement again if the schema has changed, which can change its columns.
+    const QStringList &columns()
+    {
+        const int version = sqlite3_stmt_status(m_statement, SQLITE_STMTSTATUS_REPREPARE, 0);
+        if (std::exchange(m_versionOfColumns, version) != version) {
+            m_columns.clear();
+            for (int column = 0; column < sqlite3_column_count(m_statement); ++column)
+                m_columns += QString::fromUtf8(sqlite3_column_name(m_statement, column));
+        }
+        return m_columns;
+    }
+
+    sqlite3_stmt *m_statement = nullptr;
+    QStringList m_columns;
+    int m_versionOfColumns = -1;
+};
 
 sqlite3 *sqliteHandle(const QSqlDatabase &database)
 {
@@ -262,7 +383,8 @@ Result<std::unique_ptr<SqlConnection>> SqliteConnection::open(const QString &pat
 }
 
 SqliteConnection::SqliteConnection(QSqlDatabase database, const QString &path)
-    : SqlConnection(std::move(database), path, SqlDialect::sqlite())
+    : SqlConnection(std::move(database), path, SqlDialect::sqlite()),
+      m_queries(sqliteCachedSqlLength)
 {}
 
 SqliteConnection::~SqliteConnection() = default;
@@ -323,6 +445,24 @@ Result<std::unique_ptr<SqlStatement>> SqliteConnection::prepare(const QByteArray
     if (code != SQLITE_OK)
         return sqliteError(m_handle, code);
     return std::unique_ptr<SqlStatement>(std::make_unique<SqliteStatement>(statement));
+}
+
+Result<QSqlQuery> SqliteConnection::fetchAll(const QString &sql, const QVariantList &values)
+{
+    std::unique_ptr<Query> compiled;
+    Query *query = m_queries.object(sql);
+    if (!query) {
+        ASSIGN_OR_RETURN(compiled, Query::compile(m_handle, sql));
+        query = compiled.get();
+    }
+
+    ASSIGN_OR_RETURN(FetchedRows rows, query->run(values));
+
+    // A long query has a list that will not recur. A pragma may do its work while it is compiled.
+    constexpr qsizetype maxCachedLength = 1000;
+    if (compiled && sql.size() <= maxCachedLength && !sql.startsWith(u"PRAGMA"))
+        m_queries.insert(sql, compiled.release(), sql.size());
+    return queryOver(m_database.driver(), std::move(rows));
 }
 
 Result<void> SqliteConnection::scanRaw(const QByteArray &sql, int,
@@ -403,7 +543,7 @@ Result<void> SqliteConnection::setDurability(Durability durability)
 Result<void> SqliteConnection::begin(TransactionKind kind)
 {
     return kind == TransactionKind::Write ? runPrepared(m_begin, "BEGIN IMMEDIATE")
-                                          : execute("BEGIN");
+                                          : runPrepared(m_beginRead, "BEGIN");
 }
 
 Result<void> SqliteConnection::commit()

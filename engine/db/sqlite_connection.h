@@ -3,6 +3,8 @@
 
 #include "engine/db/sql_connection.h"
 
+#include <QCache>
+
 struct sqlite3;
 
 namespace millrace {
@@ -45,10 +47,13 @@ public:
 protected:
     Result<void> begin(TransactionKind kind) override;
     Result<void> commit() override;
-    Result<void> rollBack() override { return execute("ROLLBACK"); }
+    Result<void> rollBack() override { return runPrepared(m_rollBack, "ROLLBACK"); }
+    Result<QSqlQuery> fetchAll(const QString &sql, const QVariantList &values) override;
     Error failure(const QSqlError &error) override;
 
 private:
+    class Query;
+
     SqliteConnection(QSqlDatabase database, const QString &path);
     Result<void> configure(DatabaseAccess access);
     Result<void> runPrepared(std::unique_ptr<SqlStatement> &statement, const QByteArray &sql);
@@ -56,7 +61,9 @@ private:
     sqlite3 *m_handle = nullptr; ///< Owned by m_database.
     bool m_needsLogPurge = false;
     Durability m_durability = Durability::Durable;
-    std::unique_ptr<SqlStatement> m_begin, m_commit; ///< Prepared on first use.
+    /// Prepared on first use.
+    std::unique_ptr<SqlStatement> m_begin, m_beginRead, m_commit, m_rollBack;
+    QCache<QString, Query> m_queries; ///< The latest of fetchAll(), by their SQL.
 };
 
 } // namespace millrace

@@ -8,7 +8,7 @@
 #include "engine/model/matching/list_columns.h"
 #include "engine/model/secrets/credentials.h"
 #include "engine/model/secrets/quoted_credentials.h"
-#include "engine/store/message_store.h"
+#include "engine/store/message_cursor.h"
 #include "engine/store/search/patient_identity.h"
 #include "engine/store/search/searchable_content.h"
 #include "engine/store/search/shown_text.h"
@@ -241,22 +241,16 @@ Result<void> addFieldValues(MessageReader &reader, const ChannelConfig &channel,
         columns.push_back(columnFieldOf(name, channel, query));
         std::ranges::copy(columns.back().stages.types(), std::inserter(needed, needed.end()));
     }
-    const std::vector<ContentType> omitted = contentTypesExcept(needed);
     std::vector<MessageId> ids;
     std::ranges::transform(messages, std::back_inserter(ids), &MessageSummary::messageId);
 
-    constexpr qint64 bytesPerBatch = 4 << 20;
-    for (size_t done = 0; done < ids.size();) {
-        ASSIGN_OR_RETURN(
-            const auto batch,
-            reader.loadBatch(channel.id, std::span(ids).subspan(done), omitted, bytesPerBatch));
-        for (const Result<Message> &message : batch) {
-            const auto stages = message ? columnStagesOf(*message, channel)
-                                        : std::vector<ColumnStage>();
-            QStringList &cells = messages[done++].fields;
-            for (const ColumnField &column : columns)
-                cells += matchedCell(stages, column, channel);
-        }
+    MessageCursor cursor(reader, channel.id, ids, MessageCursor::Parts::only(needed));
+    for (MessageSummary &summary : messages) {
+        ASSIGN_OR_RETURN(const std::optional<Message> message, cursor.nextIfReadable());
+        const auto stages = message ? columnStagesOf(*message, channel)
+                                    : std::vector<ColumnStage>();
+        for (const ColumnField &column : columns)
+            summary.fields += matchedCell(stages, column, channel);
     }
     return {};
 }

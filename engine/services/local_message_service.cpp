@@ -17,6 +17,7 @@
 #include "engine/services/field_values.h"
 #include "engine/services/reader_thread.h"
 #include "engine/services/request_runner.h"
+#include "engine/store/message_cursor.h"
 #include "engine/workspace/channel_repository.h"
 
 #include <QMetaMethod>
@@ -194,6 +195,32 @@ QFuture<Result<Message>> LocalMessageService::loadMessage(const ChannelId &id, M
         if (message)
             audit.viewed(actor, id, {messageId});
         return message;
+    });
+}
+
+QFuture<Result<std::vector<Message>>> LocalMessageService::loadMessages(
+    const ChannelId &id, const std::vector<MessageId> &messageIds)
+{
+    using Messages = Result<std::vector<Message>>;
+    return m_reader.read([=, &audit = m_audit, actor = Actor::current()](MessageReader &reader) {
+        const bool isAscending = std::ranges::adjacent_find(messageIds, std::greater_equal())
+            == messageIds.end();
+        if (messageIds.empty() || !isAscending)
+            return Messages(Error{ErrorCode::Invalid, u"The message IDs must be ascending"_s});
+
+        MessageCursor cursor(reader, id, messageIds);
+        std::vector<Message> messages;
+        do {
+            Result<Message> message = cursor.next();
+            if (!message && messages.empty())
+                return Messages(message.error());
+            if (!message)
+                break;
+            messages.push_back(std::move(*message));
+        } while (!cursor.atEndOfPage());
+
+        audit.viewed(actor, id, {messageIds.begin(), messageIds.begin() + std::ssize(messages)});
+        return Messages(std::move(messages));
     });
 }
 

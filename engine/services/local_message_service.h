@@ -39,6 +39,8 @@ public:
     QFuture<Result<std::vector<SearchGap>>> searchGaps(
         const std::vector<MessageQuery> &queries) override;
     QFuture<Result<Message>> loadMessage(const ChannelId &id, MessageId messageId) override;
+    QFuture<Result<std::vector<Message>>> loadMessages(
+        const ChannelId &id, const std::vector<MessageId> &messageIds) override;
     QFuture<Result<Attachment>> attachment(const ChannelId &id, MessageId messageId,
                                            const QString &attachmentId) override;
     QFuture<Result<std::vector<MessageId>>> messageIds(const ChannelId &id, MessageId since,

@@ -40,6 +40,7 @@ millrace_add_module(millrace_store
         keys/row_reencryption.cpp
         load_queries.cpp
         memory_message_store.cpp
+        message_cursor.cpp
         message_removal.cpp
         message_rows.cpp
         outcomes/failures.cpp
@@ -57,6 +58,7 @@ millrace_add_module(millrace_store
         search/decoded_text.cpp
         search/message_matcher.cpp
         search/patient_identity.cpp
+        search/pattern_literals.cpp
         search/search_index.cpp
         search/search_indexer.cpp
         search/search_queries.cpp

@@ -323,7 +323,6 @@ Result<void> BatchApplier::expandDeltas(MessageId messageId)
     return {};
 }
 
-// This operation is rare, so its statements are not cached.
 Result<void> BatchApplier::run(WriteBatch::ReopenMessage &operation)
 {
     std::optional<std::vector<MetaDataId>> connectors = operation.destinations;
@@ -354,12 +353,12 @@ Result<void> BatchApplier::run(WriteBatch::ReopenMessage &operation)
         }
     }
 
+    const ChannelRows channel{m_connection, m_tables->codec, m_tables->channelId, m_local, {}};
+    const QString message = QString::number(operation.messageId);
     const auto remove = [&](const QString &table, const QString &condition) {
-        return m_connection.execute(
-            (u"DELETE FROM %1%2 WHERE message_id = %3"_s.arg(table).arg(m_local).arg(
-                 operation.messageId)
-             + condition)
-                .toUtf8());
+        return channel.queryAbout(
+            message,
+            u"DELETE FROM %1%2 WHERE message_id IN (?)"_s.arg(table).arg(m_local) + condition);
     };
     if (!operation.keepsSource)
         RETURN_IF_ERROR(
@@ -391,14 +390,14 @@ Result<void> BatchApplier::run(WriteBatch::ReopenMessage &operation)
          storedOutcome(MessageOutcome::Filtered)}));
 
     ASSIGN_OR_RETURN(
-        const int reset,
-        m_connection.change(
-            u"UPDATE d_m%1 SET processed = FALSE, import_id = NULL, import_channel_id = "
-            "NULL, server_id = '%3' WHERE id = %2 AND processed = TRUE"_s.arg(m_local)
-                .arg(operation.messageId)
-                .arg(QString::fromUtf8(m_serverId).replace(u'\'', u"''"_s))
-                .toUtf8()));
-    if (reset == 0)
+        const QSqlQuery reset,
+        channel.queryAbout(
+            message,
+            u"UPDATE d_m%1 SET processed = FALSE, import_id = NULL,"
+            " import_channel_id = NULL, server_id = '%2'"
+            " WHERE id IN (?) AND processed = TRUE"_s.arg(
+                QString::number(m_local), QString::fromUtf8(m_serverId).replace(u'\'', u"''"_s))));
+    if (reset.numRowsAffected() == 0)
         return Error{ErrorCode::NotFound,
                      u"message %1 is gone, or still being processed"_s.arg(operation.messageId)};
     return {};

@@ -59,6 +59,15 @@ Result<ValueMap> metaDataOf(const ChannelRows &channel, const QSqlQuery &row,
     return values;
 }
 
+Result<std::vector<MessageId>> idsIn(Result<QSqlQuery> rows)
+{
+    RETURN_IF_ERROR(rows);
+    std::vector<MessageId> ids;
+    while (rows->next())
+        ids.push_back(rows->value(0).toLongLong());
+    return ids;
+}
+
 } // namespace
 
 Result<void> ChannelRows::forEachId(const QString &table, const QString &column,
@@ -82,11 +91,24 @@ Result<void> ChannelRows::forEachId(const QString &table, const QString &column,
 Result<std::vector<MessageId>> ChannelRows::idList(const QString &sql,
                                                    const QVariantList &values) const
 {
-    ASSIGN_OR_RETURN(QSqlQuery rows, connection.query(sql, values));
-    std::vector<MessageId> ids;
-    while (rows.next())
-        ids.push_back(rows.value(0).toLongLong());
-    return ids;
+    return idsIn(connection.query(sql, values));
+}
+
+// A parameter would cost PostgreSQL two more round trips.
+Result<QSqlQuery> ChannelRows::queryAbout(const QString &ids, QString sql,
+                                          QVariantList values) const
+{
+    if (connection.isSqlite() && !ids.isEmpty() && !ids.contains(u','))
+        values.prepend(ids.toLongLong());
+    else
+        sql.replace(sql.indexOf(u"(?)") + 1, 1, ids);
+    return connection.query(sql, values);
+}
+
+Result<std::vector<MessageId>> ChannelRows::idsAbout(const QString &ids, const QString &sql,
+                                                     const QVariantList &values) const
+{
+    return idsIn(queryAbout(ids, sql, values));
 }
 
 Result<QString> ChannelRows::channelName() const
@@ -104,9 +126,10 @@ Result<MetaDataRows> ChannelRows::metaData(const QString &ids) const
     for (const MetaDataColumn &column : columns)
         names += u", "_s + QString::fromUtf8(Schema::quoted(column.name));
     ASSIGN_OR_RETURN(QSqlQuery rows,
-                     connection.query(u"SELECT message_id, metadata_id, millrace_encrypted"_s
-                                      + names + u" FROM d_mcm"_s + QString::number(local)
-                                      + u" WHERE message_id IN ("_s + ids + u")"_s));
+                     queryAbout(ids,
+                                u"SELECT message_id, metadata_id, millrace_encrypted"_s + names
+                                    + u" FROM d_mcm"_s + QString::number(local)
+                                    + u" WHERE message_id IN (?)"_s));
     MetaDataRows result;
     while (rows.next()) {
         result.emplace(std::pair(rows.value(0).toLongLong(), rows.value(1).toInt()),

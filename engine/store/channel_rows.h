@@ -26,6 +26,13 @@ struct ChannelRows
 {
     /// Runs a query and returns its first column.
     Result<std::vector<MessageId>> idList(const QString &sql, const QVariantList &values) const;
+    /// Runs a query about the messages in `ids`, a non-empty list such as "7,5,4". The first
+    /// parameter of `sql` is written `(?)` and stands for that list, and `values` are for the
+    /// others. SQLite compiles it only once for all single IDs.
+    Result<QSqlQuery> queryAbout(const QString &ids, QString sql, QVariantList values = {}) const;
+    /// Like queryAbout(), but returns the first column.
+    Result<std::vector<MessageId>> idsAbout(const QString &ids, const QString &sql,
+                                            const QVariantList &values = {}) const;
     /// Calls `visit` with each distinct message ID in a column of a table such as "d_mc", in
     /// ascending order, until it fails. No query is active during the call.
     Result<void> forEachId(const QString &table, const QString &column,

@@ -53,13 +53,14 @@ using Summaries = std::map<MessageId, MessageSummary>;
 
 Result<void> addConnectors(const ChannelRows &channel, const QString &ids, Summaries &rows)
 {
-    ASSIGN_OR_RETURN(QSqlQuery connectors,
-                     channel.connection.query(
-                         u"SELECT message_id, id, connector_name, status, chain_id, order_id, "
-                         "send_attempts, error_code, send_date,"
-                         " response_date, received_date, resolved_by, send_result, doubt, routes"
-                         " FROM d_mm%1 WHERE message_id IN (%2) ORDER BY message_id, id"_s.arg(
-                             QString::number(channel.local), ids)));
+    ASSIGN_OR_RETURN(
+        QSqlQuery connectors,
+        channel.queryAbout(
+            ids,
+            u"SELECT message_id, id, connector_name, status, chain_id, order_id, "
+            "send_attempts, error_code, send_date,"
+            " response_date, received_date, resolved_by, send_result, doubt, routes"
+            " FROM d_mm%1 WHERE message_id IN (?) ORDER BY message_id, id"_s.arg(channel.local)));
     while (connectors.next()) {
         const auto row = rows.find(connectors.value(0).toLongLong());
         if (row == rows.end()) // removed since its id was found
@@ -136,13 +137,13 @@ Result<void> addReasonsFromResponses(const ChannelRows &channel, Summaries &rows
 
 Result<void> addRawSizes(const ChannelRows &channel, const QString &ids, Summaries &rows)
 {
-    ASSIGN_OR_RETURN(
-        QSqlQuery sizes,
-        channel.connection.query(
-            u"SELECT message_id, substr(content, 1, %4) FROM d_mc%1"
-            " WHERE message_id IN (%2) AND metadata_id = 0 AND content_type = %3"_s.arg(
-                QString::number(channel.local), ids, QString::number(int(ContentType::Raw)),
-                QString::number(ContentCodec::headerBytes))));
+    ASSIGN_OR_RETURN(QSqlQuery sizes,
+                     channel.queryAbout(
+                         ids,
+                         u"SELECT message_id, substr(content, 1, %3) FROM d_mc%1"
+                         " WHERE message_id IN (?) AND metadata_id = 0 AND content_type = %2"_s.arg(
+                             QString::number(channel.local), QString::number(int(ContentType::Raw)),
+                             QString::number(ContentCodec::headerBytes))));
     while (sizes.next()) {
         const auto row = rows.find(sizes.value(0).toLongLong());
         if (row != rows.end())
@@ -151,14 +152,18 @@ Result<void> addRawSizes(const ChannelRows &channel, const QString &ids, Summari
     return {};
 }
 
+Result<std::vector<MessageId>> ownersOfAttachments(const ChannelRows &channel, const QString &ids)
+{
+    return channel.idsAbout(
+        ids,
+        u"SELECT DISTINCT message_id FROM d_ma%1 WHERE message_id IN (?)"_s.arg(channel.local));
+}
+
 Result<void> markAttachments(const ChannelRows &channel, const QString &ids, Summaries &rows)
 {
-    ASSIGN_OR_RETURN(QSqlQuery owners,
-                     channel.connection.query(
-                         u"SELECT DISTINCT message_id FROM d_ma%1 WHERE message_id IN (%2)"_s.arg(
-                             QString::number(channel.local), ids)));
-    while (owners.next()) {
-        if (const auto row = rows.find(owners.value(0).toLongLong()); row != rows.end())
+    ASSIGN_OR_RETURN(const std::vector<MessageId> owners, ownersOfAttachments(channel, ids));
+    for (const MessageId id : owners) {
+        if (const auto row = rows.find(id); row != rows.end())
             row->second.hasAttachments = true;
     }
     return {};
@@ -221,9 +226,10 @@ Result<void> addRemarks(const ChannelRows &channel, const QString &ids, Summarie
 {
     ASSIGN_OR_RETURN(
         QSqlQuery found,
-        channel.connection.query(
-            u"SELECT %1 FROM d_mc%2 x WHERE message_id IN (%3) AND content_type IN (%4)"_s.arg(
-                contentColumns, QString::number(channel.local), ids,
+        channel.queryAbout(
+            ids,
+            u"SELECT %1 FROM d_mc%2 x WHERE message_id IN (?) AND content_type IN (%3)"_s.arg(
+                contentColumns, QString::number(channel.local),
                 sqlList(std::array{ContentType::FilteredBy, ContentType::Warnings,
                                    ContentType::ResolvedWarnings, ContentType::WarningNote,
                                    ContentType::ResolutionNote, ContentType::EarlierAttempts}))));
@@ -286,9 +292,9 @@ Result<Messages> loadMessageRows(const ChannelRows &channel, const QString &ids)
 {
     ASSIGN_OR_RETURN(
         QSqlQuery rows,
-        channel.connection.query(
-            u"SELECT id, processed, received_date, original_id, import_id FROM d_m%1 WHERE id IN (%2)"_s
-                .arg(QString::number(channel.local), ids)));
+        channel.queryAbout(ids,
+                           u"SELECT id, processed, received_date, original_id, import_id FROM d_m%1"
+                           " WHERE id IN (?)"_s.arg(channel.local)));
     Messages messages;
     while (rows.next()) {
         Message &message = messages[rows.value(0).toLongLong()];
@@ -308,10 +314,11 @@ Result<void> loadConnectorMessages(const ChannelRows &channel, const QString &id
     ASSIGN_OR_RETURN(const QString name, channel.channelName());
     ASSIGN_OR_RETURN(
         QSqlQuery rows,
-        channel.connection.query(
-            u"SELECT %1, c.resolved_by, c.queue_place FROM d_mm%2 c WHERE c.message_id IN (%3)"
+        channel.queryAbout(
+            ids,
+            u"SELECT %1, c.resolved_by, c.queue_place FROM d_mm%2 c WHERE c.message_id IN (?)"
             " ORDER BY c.message_id, c.id"_s.arg(connectorMessageColumns,
-                                                 QString::number(channel.local), ids)));
+                                                 QString::number(channel.local))));
     while (rows.next()) {
         ConnectorMessage connector = connectorMessageOf(rows);
         connector.resolvedBy = optionalNumber(rows.value(14));
@@ -324,23 +331,31 @@ Result<void> loadConnectorMessages(const ChannelRows &channel, const QString &id
     return {};
 }
 
-Result<void> loadMetaData(const ChannelRows &channel, Message &message)
+Result<void> loadMetaData(const ChannelRows &channel, const QString &ids, Messages &messages)
 {
-    ASSIGN_OR_RETURN(const MetaDataRows columns,
-                     channel.metaData(QString::number(message.messageId)));
-    for (ConnectorMessage &connector : message.connectorMessages)
-        readMetaData(columns, connector);
+    ASSIGN_OR_RETURN(const MetaDataRows columns, channel.metaData(ids));
+    for (auto &[id, message] : messages) {
+        for (ConnectorMessage &connector : message.connectorMessages)
+            readMetaData(columns, connector);
+    }
     return {};
+}
+
+// Selects `columns` from the content rows of the messages `ids`.
+Result<QSqlQuery> selectContents(const ChannelRows &channel, const QString &columns,
+                                 const QString &ids, std::span<const ContentType> omitted)
+{
+    QString sql = u"SELECT %1 FROM d_mc%2 x WHERE message_id IN (?)"_s.arg(
+        columns, QString::number(channel.local));
+    if (!omitted.empty())
+        sql += u" AND content_type NOT IN (%1)"_s.arg(sqlList(omitted));
+    return channel.queryAbout(ids, sql);
 }
 
 Result<void> loadContents(const ChannelRows &channel, const QString &ids,
                           std::span<const ContentType> omitted, Messages &messages)
 {
-    QString sql = u"SELECT %1 FROM d_mc%2 x WHERE message_id IN (%3)"_s.arg(
-        contentColumns, QString::number(channel.local), ids);
-    if (!omitted.empty())
-        sql += u" AND content_type NOT IN (%1)"_s.arg(sqlList(omitted));
-    ASSIGN_OR_RETURN(QSqlQuery rows, channel.connection.query(sql));
+    ASSIGN_OR_RETURN(QSqlQuery rows, selectContents(channel, contentColumns, ids, omitted));
     ContentDecoder decoder(channel, u"message_id IN (%1)"_s.arg(ids));
     while (rows.next()) {
         const auto message = messages.find(rows.value(0).toLongLong());
@@ -357,13 +372,45 @@ Result<void> loadContents(const ChannelRows &channel, const QString &ids,
     return {};
 }
 
-Result<void> loadAttachments(const ChannelRows &channel, Message &message)
+Result<void> loadAttachments(const ChannelRows &channel, const QString &ids, Messages &messages)
 {
-    Result<std::vector<AttachmentInfo>> attachments = listAttachments(channel, message.messageId);
-    if (!attachments)
-        return attachments.error();
-    message.attachments = std::move(attachments).value();
+    ASSIGN_OR_RETURN(const std::vector<MessageId> owners, ownersOfAttachments(channel, ids));
+    for (const MessageId id : owners) {
+        if (const auto message = messages.find(id); message != messages.end()) {
+            ASSIGN_OR_RETURN(message->second.attachments, listAttachments(channel, id));
+        }
+    }
     return {};
+}
+
+Result<void> loadContinuations(const ChannelRows &channel, const QString &ids, Messages &messages)
+{
+    ASSIGN_OR_RETURN(std::vector<MessageSummary> summaries, outlines(channel, ids));
+    RETURN_IF_ERROR(addContinuations(channel, summaries));
+    for (MessageSummary &summary : summaries) {
+        if (const auto message = messages.find(summary.messageId); message != messages.end())
+            message->second.continuations = std::move(summary.continuations);
+    }
+    return {};
+}
+
+// Completes a result of loadMessageRows(). After an error, it keeps what it has read.
+Result<void> loadParts(const ChannelRows &channel, const QString &ids,
+                       std::span<const ContentType> omitted, MessageDetails details,
+                       Messages &messages)
+{
+    RETURN_IF_ERROR(loadConnectorMessages(channel, ids, messages));
+    const Result<void> contents = loadContents(channel, ids, omitted, messages);
+    // If the content is damaged, a column can still say whom the message is about.
+    const Result<void> metaData = details == MessageDetails::None
+        ? Result<void>()
+        : loadMetaData(channel, ids, messages);
+    RETURN_IF_ERROR(contents);
+    RETURN_IF_ERROR(metaData);
+    if (details != MessageDetails::All)
+        return {};
+    RETURN_IF_ERROR(loadAttachments(channel, ids, messages));
+    return loadContinuations(channel, ids, messages);
 }
 
 Message withDamageAsError(Message message)
@@ -384,15 +431,23 @@ Error noSuchMessage(const ChannelRows &channel, MessageId messageId)
 // Returns the first of `messageIds` and as many more as fit.
 Result<std::span<const MessageId>> idsThatFit(const ChannelRows &channel,
                                               std::span<const MessageId> messageIds,
-                                              qint64 maxBytes)
+                                              std::span<const ContentType> omitted, qint64 maxBytes)
 {
-    Summaries sizes;
-    for (const MessageId id : messageIds)
-        sizes[id].rawSize = 0;
-    RETURN_IF_ERROR(addRawSizes(channel, sqlList(messageIds), sizes));
+    if (messageIds.size() == 1)
+        return messageIds;
+
+    const QString columns = u"message_id, substr(content, 1, %1)"_s.arg(ContentCodec::headerBytes);
+    ASSIGN_OR_RETURN(QSqlQuery rows,
+                     selectContents(channel, columns, sqlList(messageIds), omitted));
+    std::map<MessageId, qint64> sizes;
+    while (rows.next()) {
+        sizes[rows.value(0).toLongLong()] += std::max<qint64>(
+            0, ContentCodec::originalSize(rows.value(1).toByteArray()));
+    }
+
     size_t count = 0;
     for (; count < messageIds.size(); ++count) {
-        maxBytes -= sizes[messageIds[count]].rawSize;
+        maxBytes -= sizes[messageIds[count]];
         if (maxBytes < 0 && count > 0)
             break;
     }
@@ -402,24 +457,19 @@ Result<std::span<const MessageId>> idsThatFit(const ChannelRows &channel,
 Result<std::vector<Result<Message>>> loadTogether(const ChannelRows &channel,
                                                   std::span<const MessageId> messageIds,
                                                   std::span<const ContentType> omitted,
-                                                  qint64 maxBytes)
+                                                  qint64 maxBytes, MessageDetails details)
 {
     SqlTransaction snapshot(channel.connection);
     RETURN_IF_ERROR(snapshot.begin(SqlTransaction::Kind::Read));
     ASSIGN_OR_RETURN(const std::span<const MessageId> fitting,
-                     idsThatFit(channel, messageIds, maxBytes));
+                     idsThatFit(channel, messageIds, omitted, maxBytes));
     const QString ids = sqlList(fitting);
-    Result<Messages> messages = loadMessageRows(channel, ids);
-    Result<void> state = messages ? loadConnectorMessages(channel, ids, *messages)
-                                  : messages.error();
-    if (state)
-        state = loadContents(channel, ids, omitted, *messages);
-    if (!state)
-        return state.error();
+    ASSIGN_OR_RETURN(Messages messages, loadMessageRows(channel, ids));
+    RETURN_IF_ERROR(loadParts(channel, ids, omitted, details, messages));
 
     std::vector<Result<Message>> results;
     for (const MessageId id : fitting) {
-        if (const auto found = messages->find(id); found != messages->end())
+        if (const auto found = messages.find(id); found != messages.end())
             results.emplace_back(withDamageAsError(std::move(found->second)));
         else
             results.emplace_back(noSuchMessage(channel, id));
@@ -439,20 +489,8 @@ Result<Message> load(const ChannelRows &channel, MessageId messageId)
         return noSuchMessage(channel, messageId);
 
     Message &message = messages.begin()->second;
-    Result<void> loaded = loadConnectorMessages(channel, id, messages);
-    if (loaded)
-        loaded = loadContents(channel, id, {}, messages);
-    if (loaded)
-        loaded = loadMetaData(channel, message);
-    if (loaded)
-        loaded = loadAttachments(channel, message);
-    if (loaded) {
-        ASSIGN_OR_RETURN(std::vector<MessageSummary> outline, outlines(channel, id));
-        RETURN_IF_ERROR(addContinuations(channel, outline));
-        message.continuations = outline.front().continuations;
-    }
-
-    if (!loaded) {
+    if (const Result<void> loaded = loadParts(channel, id, {}, MessageDetails::All, messages);
+        !loaded) {
         if (loaded.error().code != ErrorCode::Corrupt || message.connectorMessages.empty())
             return Error{
                 loaded.error().code,
@@ -466,15 +504,31 @@ Result<Message> load(const ChannelRows &channel, MessageId messageId)
 Result<std::vector<Result<Message>>> loadBatch(const ChannelRows &channel,
                                                std::span<const MessageId> messageIds,
                                                std::span<const ContentType> omitted,
-                                               qint64 maxBytes)
+                                               qint64 maxBytes, MessageDetails details)
 {
     if (messageIds.empty())
         return std::vector<Result<Message>>();
-    auto messages = loadTogether(channel, messageIds, omitted, maxBytes);
+    auto messages = loadTogether(channel, messageIds, omitted, maxBytes, details);
     if (messages || messages.error().code != ErrorCode::Corrupt)
         return messages;
     // A damaged page must affect only the messages that are on it.
     return std::vector<Result<Message>>{load(channel, messageIds.front())};
+}
+
+Result<std::set<MessageId>> idsWithRelatives(const ChannelRows &channel,
+                                             std::span<const MessageId> messageIds)
+{
+    const QString queries[] = {
+        u"SELECT id FROM d_m%1 WHERE id IN (?)"
+        " AND coalesce(original_id, origin_message_id) IS NOT NULL"_s,
+        u"SELECT original_id FROM d_m%1 WHERE original_id IN (?) AND original_id IS NOT NULL"_s};
+    std::set<MessageId> found;
+    for (const QString &sql : queries) {
+        ASSIGN_OR_RETURN(const auto ids,
+                         channel.idsAbout(sqlList(messageIds), sql.arg(channel.local)));
+        found.insert(ids.begin(), ids.end());
+    }
+    return found;
 }
 
 Result<std::vector<MessageSummary>> outlines(const ChannelRows &channel, const QString &ids)
@@ -483,10 +537,11 @@ Result<std::vector<MessageSummary>> outlines(const ChannelRows &channel, const Q
     {
         ASSIGN_OR_RETURN(
             QSqlQuery messages,
-            channel.connection.query(
+            channel.queryAbout(
+                ids,
                 u"SELECT id, processed, received_date, origin_channel_id, origin_message_id,"
-                " origin_metadata_id, original_id, import_id FROM d_m%1 WHERE id IN (%2)"_s.arg(
-                    QString::number(channel.local), ids)));
+                " origin_metadata_id, original_id, import_id FROM d_m%1 WHERE id IN (?)"_s.arg(
+                    channel.local)));
         while (messages.next()) {
             MessageSummary &row = rows[messages.value(0).toLongLong()];
             row.messageId = messages.value(0).toLongLong();
@@ -520,12 +575,13 @@ Result<void> addErrors(const ChannelRows &channel, Summaries &rows)
 
     if (ids.isEmpty())
         return addReasonsFromResponses(channel, rows);
-    ASSIGN_OR_RETURN(QSqlQuery errors,
-                     channel.connection.query(
-                         u"SELECT %3 FROM d_mc%1 x WHERE message_id IN "
-                         "(%2) AND content_type IN (12, 13, 14)"
-                         " ORDER BY message_id, metadata_id, content_type"_s.arg(
-                             QString::number(channel.local), ids.join(u','), contentColumns)));
+    ASSIGN_OR_RETURN(
+        QSqlQuery errors,
+        channel.queryAbout(
+            ids.join(u','),
+            u"SELECT %2 FROM d_mc%1 x WHERE message_id IN (?) AND content_type IN (12, 13, 14)"
+            " ORDER BY message_id, metadata_id, content_type"_s.arg(QString::number(channel.local),
+                                                                    contentColumns)));
     while (errors.next()) {
         const auto row = rows.find(errors.value(0).toLongLong());
         if (row == rows.end())
@@ -552,8 +608,7 @@ Result<Messages> withoutStages(const ChannelRows &channel, const QString &ids)
         Raw,      ProcessedRaw,        Transformed,       Encoded,    Sent,
         Response, ResponseTransformed, ProcessedResponse, EarlierRuns};
     ASSIGN_OR_RETURN(Messages messages, loadMessageRows(channel, ids));
-    RETURN_IF_ERROR(loadConnectorMessages(channel, ids, messages));
-    RETURN_IF_ERROR(loadContents(channel, ids, stages, messages));
+    RETURN_IF_ERROR(loadParts(channel, ids, stages, MessageDetails::None, messages));
     return messages;
 }
 

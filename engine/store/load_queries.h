@@ -19,7 +19,10 @@ Result<Message> load(const ChannelRows &channel, MessageId messageId);
 Result<std::vector<Result<Message>>> loadBatch(const ChannelRows &channel,
                                                std::span<const MessageId> messageIds,
                                                std::span<const ContentType> omitted,
-                                               qint64 maxBytes);
+                                               qint64 maxBytes, MessageDetails details);
+/// See MessageReader::idsWithRelatives().
+Result<std::set<MessageId>> idsWithRelatives(const ChannelRows &channel,
+                                             std::span<const MessageId> messageIds);
 /// Returns the Message Browser's rows for the given messages, newest first. Skips unknown IDs.
 /// `destinations` becomes their MessageSummary::searchedDestinations.
 Result<std::vector<MessageSummary>> summaries(const ChannelRows &channel,

@@ -155,7 +155,8 @@ public:
 
     using Ids = Result<std::vector<MessageId>>;
     Result<std::vector<Result<Message>>> loadBatch(const ChannelId &, std::span<const MessageId>,
-                                                   std::span<const ContentType>, qint64) override
+                                                   std::span<const ContentType>, qint64,
+                                                   MessageDetails) override
     {
         return notInPreview();
     }

@@ -117,6 +117,13 @@ struct IdRange
     MessageId highest = 0;
 };
 
+/// What MessageReader::loadBatch() returns besides the connector messages and their content.
+enum class MessageDetails {
+    None,
+    MetaData, ///< The custom metadata.
+    All, ///< Also the list of attachments and the continuations, as MessageReader::load() does.
+};
+
 /// Reads committed messages over its own database connection, without waiting for writers.
 ///
 /// Every method blocks, and can fail with NotFound (the channel has no tables), Io, Busy or
@@ -147,13 +154,19 @@ public:
     /// Damaged content is not a failure: it sets ConnectorMessage::damage, which is also added to
     /// the processing error.
     virtual Result<Message> load(const ChannelId &channelId, MessageId messageId) = 0;
-    /// Like load() for each of the first few `messageIds`, but much faster, and without custom
-    /// metadata, the list of attachments and the `omitted` content. Returns at least one message,
-    /// and more as long as their raw content fits into `maxBytes`.
-    virtual Result<std::vector<Result<Message>>> loadBatch(const ChannelId &channelId,
-                                                           std::span<const MessageId> messageIds,
-                                                           std::span<const ContentType> omitted,
-                                                           qint64 maxBytes) = 0;
+    /// Like load() for each of the first few `messageIds`, but much faster, and without the
+    /// `omitted` content. Returns at least one message, and more as long as their content fits
+    /// into `maxBytes`. MessageCursor calls it for a whole list.
+    virtual Result<std::vector<Result<Message>>> loadBatch(
+        const ChannelId &channelId, std::span<const MessageId> messageIds,
+        std::span<const ContentType> omitted, qint64 maxBytes,
+        MessageDetails details = MessageDetails::None) = 0;
+    /// Returns at least those of `messageIds` that have an original or a copy, or were routed here.
+    virtual Result<std::set<MessageId>> idsWithRelatives(const ChannelId & /*channelId*/,
+                                                         std::span<const MessageId> messageIds)
+    {
+        return std::set(messageIds.begin(), messageIds.end());
+    }
     /// Returns the failed messages that `messageIds` were routed to, directly or not. If
     /// `connectors` is not empty, only their routes are followed.
     virtual Result<MessagesByChannel> routedFailures(const ChannelId & /*channelId*/,

@@ -100,10 +100,18 @@ Result<Message> SqlMessageReader::load(const ChannelId &channelId, MessageId mes
 
 Result<std::vector<Result<Message>>> SqlMessageReader::loadBatch(
     const ChannelId &channelId, std::span<const MessageId> messageIds,
-    std::span<const ContentType> omitted, qint64 maxBytes)
+    std::span<const ContentType> omitted, qint64 maxBytes, MessageDetails details)
 {
     return readRows(channelId, Recent::Required, [&](const ChannelRows &channel) {
-        return LoadQueries::loadBatch(channel, messageIds, omitted, maxBytes);
+        return LoadQueries::loadBatch(channel, messageIds, omitted, maxBytes, details);
+    });
+}
+
+Result<std::set<MessageId>> SqlMessageReader::idsWithRelatives(
+    const ChannelId &channelId, std::span<const MessageId> messageIds)
+{
+    return readRows(channelId, Recent::Required, [&](const ChannelRows &channel) {
+        return LoadQueries::idsWithRelatives(channel, messageIds);
     });
 }
 

@@ -37,7 +37,10 @@ public:
     Result<std::vector<Result<Message>>> loadBatch(const ChannelId &channelId,
                                                    std::span<const MessageId> messageIds,
                                                    std::span<const ContentType> omitted,
-                                                   qint64 maxBytes) override;
+                                                   qint64 maxBytes,
+                                                   MessageDetails details) override;
+    Result<std::set<MessageId>> idsWithRelatives(const ChannelId &channelId,
+                                                 std::span<const MessageId> messageIds) override;
     Result<std::vector<MessageId>> ids(const ChannelId &channelId, MessageId since,
                                        int limit) override;
     Result<MessagesByChannel> routedFailures(const ChannelId &channelId,

@@ -149,13 +149,16 @@ Result<ExitCode> finishReprocessing(const CommandLine &line,
     for (const int number : {SIGINT, SIGTERM})
         ::sigaction(number, &action, nullptr);
     QFuture<Result<JobOutcome>> job = start();
+    // A short job should end at once, and a long one should not keep this process busy.
+    std::chrono::milliseconds pause{5};
+    constexpr std::chrono::milliseconds longestPause{50};
     for (ProgressLine progress("Reprocessing"); !job.isFinished();) {
         if (isCancelRequested && !job.isCanceled()) {
             job.cancel();
             printError(u"canceling after the current message"_s, LogLevel::Warning);
         }
         progress.setProgress(job.progressValue(), job.progressMaximum());
-        std::this_thread::sleep_for(std::chrono::milliseconds(5));
+        std::this_thread::sleep_for(std::min(pause++, longestPause));
     }
 
     if (job.resultCount() == 0) {

@@ -82,29 +82,36 @@ MessageSummary summaryWithId(MessageId id)
     return summary;
 }
 
-// Needs only the ID of `match`, unless the search names destinations.
-Result<void> printMessage(const EngineAccess &engine, const EngineServices &services,
-                          const ChannelId &channel, const MessageSummary &match, Listing &listing,
-                          const QString &channelName = {})
+// Needs nothing of `match`, unless the search names destinations.
+Result<void> printLoaded(const EngineAccess &engine, const Message &message,
+                         const MessageSummary &match, Listing &listing,
+                         const QString &channelName = {})
 {
-    const MessageId id = match.messageId;
-    ASSIGN_OR_RETURN(const auto message, services.messages.loadMessage(channel, id).result());
     engine.flushEvents(); // A closed pipe ends the process, so record the access first.
     QJsonObject json = messageToJson(message, printedCredentials(engine.line()));
     applySearchedOutcome(match, json);
     if (!channelName.isEmpty()) {
         json.insert(u"channel"_s, channelName);
-        json.insert(u"channelId"_s, channel);
+        json.insert(u"channelId"_s, message.channelId);
     }
     if (listing.printsParagraphs())
         describeRequests(message, json);
     listing.print(json);
     if (const QString damage = message.damage(); !damage.isEmpty())
-        return Error{ErrorCode::Corrupt, u"message %1: %2"_s.arg(id).arg(damage)};
+        return Error{ErrorCode::Corrupt, u"message %1: %2"_s.arg(message.messageId).arg(damage)};
     return {};
 }
 
-// Returns what printMessage() needs of the matches `ids`, in their ascending order.
+Result<void> printMessage(const EngineAccess &engine, const EngineServices &services,
+                          const ChannelId &channel, const MessageSummary &match, Listing &listing,
+                          const QString &channelName = {})
+{
+    ASSIGN_OR_RETURN(const auto message,
+                     services.messages.loadMessage(channel, match.messageId).result());
+    return printLoaded(engine, message, match, listing, channelName);
+}
+
+// Returns what printLoaded() needs of the matches `ids`, in their ascending order.
 Result<std::vector<MessageSummary>> summariesToPrint(const EngineServices &services,
                                                      const MessageQuery &search,
                                                      std::span<const MessageId> ids)
@@ -243,6 +250,29 @@ Result<void> warnOfUnmatchedValues(const EngineServices &services,
     return {};
 }
 
+// Prints `matches`, which are ascending, and adds those that are damaged to `damaged`.
+Result<void> printInPages(const EngineAccess &engine, const EngineServices &services,
+                          const ChannelId &channel, std::span<const MessageSummary> matches,
+                          Listing &listing, qint64 &damaged)
+{
+    while (!matches.empty()) {
+        std::vector<MessageId> ids;
+        std::ranges::transform(matches, std::back_inserter(ids), &MessageSummary::messageId);
+        const auto page = services.messages.loadMessages(channel, ids).result();
+        if (!page) {
+            RETURN_IF_ERROR(countIfDamaged(page.error(), damaged));
+            matches = matches.subspan(1);
+            continue;
+        }
+        for (const Message &message : *page) {
+            RETURN_IF_ERROR(
+                countIfDamaged(printLoaded(engine, message, matches.front(), listing), damaged));
+            matches = matches.subspan(1);
+        }
+    }
+    return {};
+}
+
 enum class Listed { All, Matches };
 
 // Prints messages in ascending order, one page at a time to bound memory use. The listing ends with
@@ -266,9 +296,7 @@ Result<void> printMessages(const EngineAccess &engine, const EngineServices &ser
             const auto some = rest.first(std::min(rest.size(), size_t(query.limit)));
             rest = rest.subspan(some.size());
             ASSIGN_OR_RETURN(const auto matches, summariesToPrint(services, query, some));
-            for (const MessageSummary &match : matches)
-                RETURN_IF_ERROR(countIfDamaged(
-                    printMessage(engine, services, channel, match, listing), damaged));
+            RETURN_IF_ERROR(printInPages(engine, services, channel, matches, listing, damaged));
         }
 
         if (listed == Listed::Matches || ids->empty() || ids->back() >= start.newestId)

@@ -7,6 +7,7 @@
 #include "engine/runtime/jobs/field_comparison.h"
 #include "engine/runtime/jobs/field_counter.h"
 #include "engine/runtime/jobs/message_audit.h"
+#include "engine/store/message_cursor.h"
 #include "engine/store/search/patient_identity.h"
 
 #include <QDateTime>
@@ -123,31 +124,21 @@ Result<std::vector<CountedMessage>> newestMatches(MessageReader &reader,
 }
 
 // Calls `visit` with the Raw content of each of `ids`, or with null if it cannot be read. Between
-// batches, `proceed` is told how many more are done.
+// pages, `proceed` is told how many more are done.
 Result<void> forEachRaw(MessageReader &reader, const ChannelId &channelId,
                         std::span<const MessageId> ids, const std::function<bool(qint64)> &proceed,
                         const std::function<void(const Content *)> &visit)
 {
-    using enum ContentType;
-    static constexpr std::array allButRaw{
-        ProcessedRaw,      Transformed,  Encoded,    Sent,        Response, ResponseTransformed,
-        ProcessedResponse, ConnectorMap, ChannelMap, ResponseMap, SourceMap};
-    constexpr size_t messagesPerBatch = 100;
-    constexpr qint64 bytesPerBatch = 8 << 20;
-    while (!ids.empty()) {
-        ASSIGN_OR_RETURN(const auto batch,
-                         reader.loadBatch(channelId,
-                                          ids.first(std::min(ids.size(), messagesPerBatch)),
-                                          allButRaw, bytesPerBatch));
-        for (const Result<Message> &message : batch) {
-            const ConnectorMessage *source = message && !message->connectorMessages.empty()
-                ? &message->connectorMessages.front()
-                : nullptr;
-            visit(source && source->raw ? &*source->raw : nullptr);
-        }
-        if (!proceed(std::ssize(batch)))
+    MessageCursor messages(reader, channelId, ids, MessageCursor::Parts::only({ContentType::Raw}));
+    for (qint64 done = 0; !messages.atEnd();) {
+        ASSIGN_OR_RETURN(const std::optional<Message> message, messages.nextIfReadable());
+        const ConnectorMessage *source = message && !message->connectorMessages.empty()
+            ? &message->connectorMessages.front()
+            : nullptr;
+        visit(source && source->raw ? &*source->raw : nullptr);
+        ++done;
+        if (messages.atEndOfPage() && !proceed(std::exchange(done, 0)))
             return Error{ErrorCode::Stopped, JobControl::reason()};
-        ids = ids.subspan(batch.size());
     }
     return {};
 }

@@ -9,6 +9,7 @@
 #include "engine/runtime/jobs/document_lines.h"
 #include "engine/runtime/jobs/message_archive.h"
 #include "engine/runtime/jobs/message_import.h"
+#include "engine/store/message_cursor.h"
 #include "engine/testing/deidentification.h"
 #include "engine/workspace/channel_repository.h"
 #include "engine/workspace/reserved_files.h"
@@ -27,6 +28,8 @@
 
 #include <algorithm>
 #include <variant>
+
+#include <ranges>
 
 namespace millrace {
 
@@ -221,10 +224,10 @@ private:
 };
 
 // Fails with NotFound if the message lacks the content.
-Result<ExportedFile> exportContent(MessageReader &reader, const ExportRequest &request,
-                                   const ChannelConfig &channel, MessageId messageId)
+Result<ExportedFile> exportContent(MessageCursor &messages, const ExportRequest &request,
+                                   const ChannelConfig &channel)
 {
-    ASSIGN_OR_RETURN(Message message, reader.load(channel.id, messageId));
+    ASSIGN_OR_RETURN(Message message, messages.next());
     if (const QString damage = message.damage(); !damage.isEmpty())
         return Error{ErrorCode::Corrupt, damage};
     maskForExport(message, request);
@@ -237,16 +240,16 @@ Result<ExportedFile> exportContent(MessageReader &reader, const ExportRequest &r
         : contentOf(*row, request.content->type);
     if (!content)
         return Error{ErrorCode::NotFound, u"the content is not stored"_s};
-    ASSIGN_OR_RETURN(const QString name, fileNameFor(*request.content, channel, messageId));
+    ASSIGN_OR_RETURN(const QString name, fileNameFor(*request.content, channel, message.messageId));
     return ExportedFile{name, *content};
 }
 
 // The name has neither the message's ID nor its channel, which would lead back to the patient.
 // Fails with NotFound unless the message has Raw content that can be de-identified.
-Result<ExportedFile> exportDeidentified(MessageReader &reader, MessageDeidentifier &deidentifier,
-                                        const ChannelId &channelId, MessageId id, qint64 number)
+Result<ExportedFile> exportDeidentified(MessageCursor &messages, MessageDeidentifier &deidentifier,
+                                        qint64 number)
 {
-    ASSIGN_OR_RETURN(const Message message, reader.load(channelId, id));
+    ASSIGN_OR_RETURN(const Message message, messages.next());
     if (const QString damage = message.damage(); !damage.isEmpty())
         return Error{ErrorCode::Corrupt, damage};
 
@@ -278,10 +281,11 @@ Error nothingToExport(const ExportRequest &request)
                 request.content->connector)};
 }
 
-Result<ExportedFile> exportDocument(MessageReader &reader, const ExportRequest &request,
-                                    const ChannelId &channelId, MessageId id)
+Result<ExportedFile> exportDocument(MessageCursor &messages, MessageReader &reader,
+                                    const ExportRequest &request)
 {
-    ASSIGN_OR_RETURN(MessageDocument document, loadDocument(reader, channelId, id));
+    const MessageId id = messages.nextId();
+    ASSIGN_OR_RETURN(MessageDocument document, nextDocument(messages, reader));
     if (const QString damage = document.message.damage(); !damage.isEmpty())
         return Error{ErrorCode::Corrupt, damage};
     maskForExport(document.message, request);
@@ -298,13 +302,13 @@ Result<ExportedFile> exportDocument(MessageReader &reader, const ExportRequest &
 
 } // namespace
 
-Result<MessageDocument> loadDocument(MessageReader &reader, const ChannelId &channelId,
-                                     MessageId messageId)
+Result<MessageDocument> nextDocument(MessageCursor &messages, MessageReader &reader)
 {
-    ASSIGN_OR_RETURN(Message message, reader.load(channelId, messageId));
+    ASSIGN_OR_RETURN(Message message, messages.next());
     MessageDocument document;
     for (const AttachmentInfo &info : message.attachments) {
-        Result<Attachment> attachment = reader.attachment(channelId, messageId, info.id);
+        Result<Attachment> attachment = reader.attachment(message.channelId, message.messageId,
+                                                          info.id);
         if (attachment && attachment->streamed) { // Damage must be known before any is written.
             const auto discard = [](QByteArrayView) { return Result<void>(); };
             if (const Result<void> read = attachment->streamed->copyTo(discard); !read)
@@ -337,7 +341,8 @@ Result<ExportOutcome> MessageFiles::exportMessages(const ExportRequest &request,
     const std::unique_ptr<MessageReader> reader = m_store.openReader();
     const bool hasSeveralChannels = request.messages.size() > 1;
     std::vector<ChannelConfig> channels;
-    std::vector<std::pair<size_t, MessageId>> ids; // With the index of the channel.
+    std::vector<std::vector<MessageId>> ids; // For each of `channels`.
+    qint64 total = 0;
     for (const MessageSelection &selection : request.messages) {
         ASSIGN_OR_RETURN(ChannelConfig channel, m_channels.config(selection.query.channelId));
         const Result<std::vector<MessageId>> found = selectMessages(*reader, selection, control);
@@ -346,8 +351,7 @@ Result<ExportOutcome> MessageFiles::exportMessages(const ExportRequest &request,
         RETURN_IF_ERROR(found);
         if (request.content && !request.isDeidentified())
             RETURN_IF_ERROR(checkFileNames(*request.content, channel, found->size()));
-        for (const MessageId id : *found)
-            ids.emplace_back(channels.size(), id);
+        total += std::ssize(ids.emplace_back(*found));
         channels.push_back(std::move(channel));
     }
     ExportTarget target(request, m_reserved);
@@ -357,33 +361,36 @@ Result<ExportOutcome> MessageFiles::exportMessages(const ExportRequest &request,
     qint64 looked = 0;
     qint64 damaged = 0;
     MessageDeidentifier deidentifier(QRandomGenerator::system()->generate64());
-    const auto fileOf = [&](const ChannelConfig &channel, MessageId id) -> Result<ExportedFile> {
+    const auto nextFile = [&](const ChannelConfig &channel,
+                              MessageCursor &messages) -> Result<ExportedFile> {
         if (request.isDeidentified())
-            return exportDeidentified(*reader, deidentifier, channel.id, id, written + 1);
+            return exportDeidentified(messages, deidentifier, written + 1);
 
         ASSIGN_OR_RETURN(ExportedFile file,
-                         request.content ? exportContent(*reader, request, channel, id)
-                                         : exportDocument(*reader, request, channel.id, id));
+                         request.content ? exportContent(messages, request, channel)
+                                         : exportDocument(messages, *reader, request));
         if (hasSeveralChannels) // Their message IDs repeat.
             file.name.prepend(confinedFileName(channel.name) + u'-');
         return file;
     };
-    for (const auto &[index, id] : ids) {
-        if (!control.checkpoint(looked++, qint64(ids.size())))
-            return Error{ErrorCode::Stopped, JobControl::reason()};
-        const Result<ExportedFile> exported = fileOf(channels[index], id);
-        if (exported) {
-            RETURN_IF_ERROR(target.write(*exported));
-            ++written;
-        } else if (exported.error().code == ErrorCode::Corrupt) {
-            ++damaged;
-        } else if (exported.error().code != ErrorCode::NotFound) { // It may have been deleted.
-            return exported.error();
+    for (const auto &[channel, ofChannel] : std::views::zip(channels, ids)) {
+        for (MessageCursor messages(*reader, channel.id, ofChannel); !messages.atEnd();) {
+            if (!control.checkpoint(looked++, total))
+                return Error{ErrorCode::Stopped, JobControl::reason()};
+            const Result<ExportedFile> exported = nextFile(channel, messages);
+            if (exported) {
+                RETURN_IF_ERROR(target.write(*exported));
+                ++written;
+            } else if (exported.error().code == ErrorCode::Corrupt) {
+                ++damaged;
+            } else if (exported.error().code != ErrorCode::NotFound) { // It may have been deleted.
+                return exported.error();
+            }
+            if (target.isFolder()) // These files remain if the job is canceled.
+                control.setCount(written);
         }
-        if (target.isFolder()) // These files remain if the job is canceled.
-            control.setCount(written);
     }
-    if ((request.content || request.isDeidentified()) && !ids.empty() && written + damaged == 0)
+    if ((request.content || request.isDeidentified()) && total > 0 && written + damaged == 0)
         return nothingToExport(request);
     RETURN_IF_ERROR(target.commit());
     control.setCount(written);
@@ -394,7 +401,7 @@ Result<ExportOutcome> MessageFiles::exportMessages(const ExportRequest &request,
                 .arg(written)
                 .arg(damaged)};
     }
-    return ExportOutcome{written, qint64(ids.size()) - written};
+    return ExportOutcome{written, total - written};
 }
 
 Result<JobOutcome> MessageFiles::importMessages(const ChannelId &channelId,

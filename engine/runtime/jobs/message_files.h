@@ -13,6 +13,7 @@ namespace millrace {
 
 class ChannelRepository;
 class DeploymentRegistry;
+class MessageCursor;
 class MessageImport;
 class ReservedFiles;
 class Spool;
@@ -60,10 +61,9 @@ private:
     std::set<ChannelId> m_importing; ///< Guarded by m_mutex.
 };
 
-/// Loads a message with the content of its attachments. Fails with NotFound, Io or Corrupt.
-/// A damaged attachment is left out and marks the message as damaged.
+/// Loads the next message of `messages`, and through `reader` the content of its attachments. Fails
+/// with NotFound, Io or Corrupt. A damaged attachment is left out and marks the message as damaged.
 /// Streamed attachments are verified, and stay in the spool.
-Result<MessageDocument> loadDocument(MessageReader &reader, const ChannelId &channelId,
-                                     MessageId messageId);
+Result<MessageDocument> nextDocument(MessageCursor &messages, MessageReader &reader);
 
 } // namespace millrace

@@ -7,6 +7,7 @@
 #include "engine/channel_xml/message_xml.h"
 #include "engine/model/message/imported_message.h"
 #include "engine/runtime/jobs/message_archive.h"
+#include "engine/store/message_cursor.h"
 
 #include <QBuffer>
 #include <QCollator>
@@ -213,14 +214,18 @@ Result<bool> MessageImport::lacksContentOf(MessageId id, const Message &offered)
 
     if (!m_reader)
         m_reader = m_store.openReader();
-    Result<Message> stored = m_reader->load(m_channel.id, id);
+    const auto load = [&] {
+        const auto parts = MessageCursor::Parts::only({ContentType::Raw});
+        return MessageCursor(*m_reader, m_channel.id, {&id, 1}, parts).next();
+    };
+    Result<Message> stored = load();
     const auto isMissing = [&stored] {
         return !stored && stored.error().code == ErrorCode::NotFound;
     };
     if (isMissing()) { // This run may just have added it.
         submitLast(Durability::Durable);
         waitUntilPending(0);
-        stored = m_reader->load(m_channel.id, id);
+        stored = load();
     }
     if (isMissing())
         return false;

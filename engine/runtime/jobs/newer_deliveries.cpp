@@ -2,7 +2,8 @@
 #include "engine/runtime/jobs/newer_deliveries.h"
 
 #include "engine/model/config/channel_config.h"
-#include "engine/store/message_store.h"
+#include "engine/model/message/run_record.h"
+#include "engine/store/message_cursor.h"
 #include "engine/store/search/patient_identity.h"
 
 #include <QRegularExpression>
@@ -165,14 +166,8 @@ std::vector<MessageId *> NewerDeliveries::entriesOf(const ReadMessage &message)
     for (const PatientKey &key : keysToFileUnder(message.patient)) {
         if (!m_readKeys.contains(key))
             continue;
-        for (const ConnectorSummary &connector : message.summary.connectors) {
-            const bool isQueued = connector.status == MessageStatus::Queued
-                || connector.status == MessageStatus::Pending;
-            if (!isQueued && connector.status != MessageStatus::Sent)
-                continue;
-
-            const auto member = isQueued ? &Newest::queued : &Newest::sent;
-            Deliveries &deliveries = m_deliveries[key][connector.metaDataId];
+        for (const auto &[destination, member] : message.deliveries) {
+            Deliveries &deliveries = m_deliveries[key][destination];
             entries.push_back(&(deliveries.byIssuer[message.orders.issuer].*member));
             for (const QString &number : message.orders.numbers)
                 entries.push_back(&(deliveries.byNumber[number].*member));
@@ -194,12 +189,12 @@ Result<void> NewerDeliveries::read(const std::vector<Patient> &patients)
     while (!rest.empty() && !m_stop.stop_requested()) {
         ASSIGN_OR_RETURN(const auto messages, takeNewest(rest));
         for (const ReadMessage &message : messages) {
-            const MessageId id = message.summary.messageId;
+            const MessageId id = message.id;
             std::vector<MessageId *> entries = entriesOf(message);
             if (const auto inherited = ofCopies.extract(id))
                 std::ranges::copy(inherited.mapped(), std::back_inserter(entries));
 
-            const std::optional<MessageId> &original = message.summary.originalId;
+            const std::optional<MessageId> &original = message.original;
             for (MessageId *entry : entries) {
                 if (!original) {
                     *entry = std::max(*entry, id);
@@ -213,41 +208,46 @@ Result<void> NewerDeliveries::read(const std::vector<Patient> &patients)
     return {};
 }
 
+NewerDeliveries::ReadMessage NewerDeliveries::readFrom(const Message &message) const
+{
+    ReadMessage read;
+    read.id = message.messageId;
+    read.original = message.importId ? std::nullopt : message.originalId;
+    for (const ConnectorMessage &row : message.connectorMessages) {
+        if (row.status == MessageStatus::Sent)
+            read.deliveries[row.metaDataId] = &Newest::sent;
+        else if (row.status == MessageStatus::Queued || row.status == MessageStatus::Pending)
+            read.deliveries[row.metaDataId] = &Newest::queued;
+    }
+
+    const ConnectorMessage *source = connectorAt(message, sourceMetaDataId);
+    if (!source)
+        return read;
+    read.patient = patientOf(source->metaData, source->raw);
+    const auto isWanted = [this](const PatientKey &key) { return m_readKeys.contains(key); };
+    if (source->raw && !read.deliveries.empty()
+        && std::ranges::any_of(keysToFileUnder(read.patient), isWanted))
+        read.orders = orderNumbersIn(source->raw->data);
+    return read;
+}
+
 // Removes the highest of `ids`, and returns their messages, newest first.
 Result<std::vector<NewerDeliveries::ReadMessage>> NewerDeliveries::takeNewest(
     std::set<MessageId> &ids) const
 {
-    MessageQuery query;
-    query.channelId = m_channelId;
-    query.limit = 1000;
-    while (!ids.empty() && std::ssize(query.ids) < query.limit)
-        query.ids.push_back(ids.extract(std::prev(ids.end())).value());
-    ASSIGN_OR_RETURN(MessagePage page, m_reader.find(query));
+    constexpr size_t maxTaken = 1000;
+    std::vector<MessageId> taken;
+    while (!ids.empty() && taken.size() < maxTaken)
+        taken.push_back(ids.extract(std::prev(ids.end())).value());
 
-    constexpr qint64 bytesPerBatch = 4 << 20;
-    const std::vector<ContentType> omitted = contentTypesExcept({ContentType::Raw});
-    std::vector<MessageId> found;
-    std::ranges::transform(page.messages, std::back_inserter(found), &MessageSummary::messageId);
-
+    const auto parts = MessageCursor::Parts::only({ContentType::Raw}, MessageDetails::MetaData);
     std::vector<ReadMessage> messages;
-    while (messages.size() < found.size()) {
-        ASSIGN_OR_RETURN(const auto batch,
-                         m_reader.loadBatch(m_channelId, std::span(found).subspan(messages.size()),
-                                            omitted, bytesPerBatch));
-        for (const Result<Message> &loaded : batch) {
-            std::optional<Content> raw;
-            if (loaded && !loaded->connectorMessages.empty())
-                raw = loaded->connectorMessages.front().raw;
-
-            ReadMessage message{std::move(page.messages[messages.size()]), {}, {}};
-            message.patient = patientOf(message.summary.metaData, raw);
-            const auto isWanted = [this](const PatientKey &key) {
-                return m_readKeys.contains(key);
-            };
-            if (raw && std::ranges::any_of(keysToFileUnder(message.patient), isWanted))
-                message.orders = orderNumbersIn(raw->data);
-            messages.push_back(std::move(message));
-        }
+    for (MessageCursor cursor(m_reader, m_channelId, taken, parts); !cursor.atEnd();) {
+        const Result<Message> message = cursor.next();
+        if (message)
+            messages.push_back(readFrom(*message));
+        else if (message.error().code != ErrorCode::NotFound)
+            return message.error(); // It could be the newer one.
     }
     return messages;
 }

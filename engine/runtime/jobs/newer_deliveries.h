@@ -72,7 +72,9 @@ private:
     };
     struct ReadMessage
     {
-        MessageSummary summary;
+        MessageId id = 0;
+        std::optional<MessageId> original; ///< Unset if it is in another store.
+        std::map<MetaDataId, MessageId Newest::*> deliveries; ///< Where it is sent or queued.
         Patient patient;
         OrderNumbers orders;
     };
@@ -85,6 +87,7 @@ private:
     Result<void> read(const std::vector<Patient> &patients);
     Result<std::set<MessageId>> candidatesFor(const std::vector<Patient> &patients) const;
     std::vector<MessageId *> entriesOf(const ReadMessage &message);
+    ReadMessage readFrom(const Message &message) const;
     Result<std::vector<ReadMessage>> takeNewest(std::set<MessageId> &ids) const;
 
     MessageReader &m_reader;

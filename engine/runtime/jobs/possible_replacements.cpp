@@ -4,6 +4,7 @@
 #include "engine/channel/attachment/token_text.h"
 #include "engine/channel/reprocessing/predecessors.h"
 #include "engine/channel/response_selector.h"
+#include "engine/store/message_cursor.h"
 #include "engine/store/outcomes/message_relatives.h"
 
 #include <QCryptographicHash>
@@ -11,8 +12,6 @@
 namespace millrace {
 
 namespace {
-
-constexpr qint64 bytesPerComparedBatch = 16 << 20;
 
 // Covers Raw and the first line of an HTTP request, but not the attachments, for which each message
 // has its own tokens. Empty without Raw content.
@@ -172,7 +171,7 @@ bool wasAnsweredWithError(const Message &message, const ChannelConfig &channel)
 }
 
 Result<PossibleReplacements::Reasons> PossibleReplacements::find(
-    const Message &message, const std::vector<MessageSummary> &otherRuns,
+    const Message &message, Origin origin, const std::vector<MessageSummary> &otherRuns,
     const ChannelConfig &channel, const std::vector<MetaDataId> &lacking)
 {
     Reasons reasons;
@@ -180,7 +179,9 @@ Result<PossibleReplacements::Reasons> PossibleReplacements::find(
         return reasons;
 
     ASSIGN_OR_RETURN(const bool isRoutedAgain,
-                     hasAnySenderRoutedAgain(m_reader, m_channelId, message.messageId));
+                     origin == Origin::NotRouted
+                         ? false
+                         : hasAnySenderRoutedAgain(m_reader, m_channelId, message.messageId));
     for (const MetaDataId id : lacking) {
         for (const MessageSummary &run : otherRuns) {
             if (isCorrectionAt(run, message, id) && !reasons[id].wasSent)
@@ -249,16 +250,12 @@ Result<void> PossibleReplacements::readAfter(MessageId id)
 
 Result<void> PossibleReplacements::addDigests(std::span<const MessageId> ids)
 {
-    const auto omitted = contentTypesExcept({ContentType::Raw, ContentType::SourceMap});
-    while (!ids.empty()) {
-        ASSIGN_OR_RETURN(const auto messages,
-                         m_reader.loadBatch(m_channelId, ids, omitted, bytesPerComparedBatch));
-        for (const Result<Message> &message : messages) {
-            const bool isFromSender = message && !message->originalId && !message->importId;
-            if (isFromSender)
-                m_byDigest[digestOfRequest(*message)].insert(message->messageId);
-        }
-        ids = ids.subspan(messages.size());
+    const auto parts = MessageCursor::Parts::only({ContentType::Raw, ContentType::SourceMap});
+    for (MessageCursor messages(m_reader, m_channelId, ids, parts); !messages.atEnd();) {
+        ASSIGN_OR_RETURN(const std::optional<Message> message, messages.nextIfReadable());
+        const bool isFromSender = message && !message->originalId && !message->importId;
+        if (isFromSender)
+            m_byDigest[digestOfRequest(*message)].insert(message->messageId);
     }
     return {};
 }

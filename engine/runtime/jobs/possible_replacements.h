@@ -31,10 +31,13 @@ public:
         : m_reader(reader), m_channelId(std::move(channelId))
     {}
 
+    /// What is known about how a message, or its original, has come to the channel.
+    enum class Origin { MayBeRouted, NotRouted };
     /// Returns those of the connectors `lacking` at which `message` is possibly replaced. Blocks,
     /// and fails with the errors of the reader. `otherRuns` are its originals and copies.
-    Result<Reasons> find(const Message &message, const std::vector<MessageSummary> &otherRuns,
-                         const ChannelConfig &channel, const std::vector<MetaDataId> &lacking);
+    Result<Reasons> find(const Message &message, Origin origin,
+                         const std::vector<MessageSummary> &otherRuns, const ChannelConfig &channel,
+                         const std::vector<MetaDataId> &lacking);
 
 private:
     Result<void> addEarlierTries(const Message &message, const std::vector<MetaDataId> &lacking,

@@ -13,6 +13,7 @@
 #include "engine/runtime/jobs/document_lines.h"
 #include "engine/runtime/jobs/message_files.h"
 #include "engine/store/data_pruner.h"
+#include "engine/store/message_cursor.h"
 #include "engine/workspace/channel_repository.h"
 #include "engine/workspace/event_log.h"
 
@@ -102,8 +103,8 @@ Result<void> writeArchive(MessageReader &reader, const ChannelConfig &channel, c
         return line ? file.write(line->append('\n')) : line.error();
     };
 
-    for (auto id = ids.begin(); state && id != ids.end(); ++id) {
-        const Result<MessageDocument> document = loadDocument(reader, channel.id, *id);
+    for (MessageCursor messages(reader, channel.id, ids); state && !messages.atEnd();) {
+        const Result<MessageDocument> document = nextDocument(messages, reader);
         if (!document && document.error().code == ErrorCode::NotFound)
             continue; // Deleted in the meantime.
         if (!document)

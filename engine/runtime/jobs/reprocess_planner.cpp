@@ -5,6 +5,7 @@
 #include "engine/model/config/retry_settings.h"
 #include "engine/model/config/storage_settings.h"
 #include "engine/model/message/earlier_runs.h"
+#include "engine/store/message_cursor.h"
 #include "engine/store/outcomes/message_relatives.h"
 
 #include <set>
@@ -215,6 +216,7 @@ struct ReprocessPlanner::Subject
     MessageId firstId = 0; // See ReprocessStep.
     Timestamp originalReceived = 0;
     std::vector<MessageSummary> otherRuns = {}; // Its originals and all copies, even edited ones.
+    bool mayHaveRelatives = true; // See MessageCursor.
 };
 
 Result<MessageFamily> ReprocessPlanner::loadFamily(const Message &selected) const
@@ -269,10 +271,16 @@ Result<MessageFamily> ReprocessPlanner::loadSuccessors(const Message &message) c
 
 Result<ReprocessPlanner::Subject> ReprocessPlanner::loadSubject(MessageId id) const
 {
+    MessageCursor single(m_reader, m_channel.id, {&id, 1});
+    return nextSubject(single);
+}
+
+Result<ReprocessPlanner::Subject> ReprocessPlanner::nextSubject(MessageCursor &messages) const
+{
     const bool isEdited = m_request.recipients == ReprocessRequest::Recipients::Edited;
     Subject subject;
     Message &message = subject.message;
-    ASSIGN_OR_RETURN(message, m_reader.load(m_channel.id, id));
+    ASSIGN_OR_RETURN(message, messages.next());
 
     MessageFamily successors;
     if (m_request.isRepair() || isEdited) {
@@ -285,10 +293,13 @@ Result<ReprocessPlanner::Subject> ReprocessPlanner::loadSubject(MessageId id) co
             message = *holder;
     }
 
-    ASSIGN_OR_RETURN(subject.otherRuns, loadOtherRuns(m_reader, message));
     subject.withCopies = {message};
-    if (!m_request.isRepair() || message.originalId || !successors.empty()) {
-        ASSIGN_OR_RETURN(subject.withCopies, loadFamily(message));
+    subject.mayHaveRelatives = !successors.empty() || messages.mayHaveRelatives();
+    if (subject.mayHaveRelatives) {
+        ASSIGN_OR_RETURN(subject.otherRuns, loadOtherRuns(m_reader, message));
+        if (!m_request.isRepair() || message.originalId || !successors.empty()) {
+            ASSIGN_OR_RETURN(subject.withCopies, loadFamily(message));
+        }
     }
     subject.original = subject.withCopies.front().messageId;
     subject.originalReceived = subject.withCopies.front().receivedDate;
@@ -572,8 +583,10 @@ Result<void> ReprocessPlanner::addReplacements(const Subject &subject, MessageFa
     const bool isSubject = message.messageId == subject.message.messageId;
     ASSIGN_OR_RETURN(const auto otherRuns,
                      isSubject ? subject.otherRuns : loadOtherRuns(m_reader, message));
+    using Origin = PossibleReplacements::Origin;
+    const Origin origin = subject.mayHaveRelatives ? Origin::MayBeRouted : Origin::NotRouted;
     ASSIGN_OR_RETURN(const auto replaced,
-                     m_replacements.find(message, otherRuns, m_channel, lacking));
+                     m_replacements.find(message, origin, otherRuns, m_channel, lacking));
     for (const auto &[id, reason] : replaced) {
         if (id == sourceMetaDataId)
             facts.replacement = reason;
@@ -672,9 +685,7 @@ Result<void> ReprocessPlanner::addInput(const Subject &subject, ReprocessStep &s
                                      subject.withCopies, {}, m_channel)
                            .skipped;
         step.stored = message;
-        ConnectorMessage &source = step.stored.connectorMessages.front();
-        source.run = run;
-        source.earlierAttempts = attemptsAfterReplacing(message, decision);
+        step.stored.connectorMessages.front().run = run;
         return {};
     }
 
@@ -713,10 +724,8 @@ Result<void> ReprocessPlanner::addInput(const Subject &subject, ReprocessStep &s
         if (member.messageId != message.messageId)
             reprocessing.copies.push_back(member.messageId);
     }
-    if (overwrites) {
+    if (overwrites)
         reprocessing.target = Reprocessing::Target::Overwrite;
-        reprocessing.earlierAttempts = attemptsAfterReplacing(message, decision);
-    }
     return {};
 }
 
@@ -772,6 +781,28 @@ Result<ReprocessStep> ReprocessPlanner::plan(
     MessageId id, const std::optional<std::vector<MetaDataId>> &destinations) const
 {
     ASSIGN_OR_RETURN(const Subject subject, loadSubject(id));
+    ASSIGN_OR_RETURN(ReprocessStep step, stepFor(subject, destinations));
+    const ReprocessDecision &decision = step.decision;
+    if (decision.skip != ReprocessDecision::Skip::No
+        || decision.action == ReprocessDecision::Action::Copy)
+        return step;
+
+    std::vector<EarlierAttempt> &attempts = decision.action == ReprocessDecision::Action::SendStored
+        ? step.stored.connectorMessages.front().earlierAttempts
+        : step.input.reprocessing->earlierAttempts;
+    attempts = attemptsAfterReplacing(subject.message, decision);
+    return step;
+}
+
+Result<ReprocessStep> ReprocessPlanner::planForList(MessageCursor &messages) const
+{
+    ASSIGN_OR_RETURN(const Subject subject, nextSubject(messages));
+    return stepFor(subject, std::nullopt);
+}
+
+Result<ReprocessStep> ReprocessPlanner::stepFor(
+    const Subject &subject, const std::optional<std::vector<MetaDataId>> &destinations) const
+{
     ASSIGN_OR_RETURN(MessageFacts facts, factsOf(subject));
     ASSIGN_OR_RETURN(const bool isChecked, addNewer(subject, facts));
     const Message &message = subject.message;

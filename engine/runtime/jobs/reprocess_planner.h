@@ -14,6 +14,8 @@
 
 namespace millrace {
 
+class MessageCursor;
+
 /// How one selected message is to be reprocessed.
 struct ReprocessStep
 {
@@ -89,6 +91,9 @@ public:
     /// content is missing or damaged.
     Result<ReprocessStep> plan(MessageId id,
                                const std::optional<std::vector<MetaDataId>> &destinations) const;
+    /// Like plan(), for the next message of `messages`, which may have changed since it was read.
+    /// So the result is only for a list or a count. It also lacks the earlier attempts.
+    Result<ReprocessStep> planForList(MessageCursor &messages) const;
 
 private:
     struct Subject;
@@ -98,6 +103,9 @@ private:
     /// Returns the messages that have taken over failures of `message`, directly or not.
     Result<MessageFamily> loadSuccessors(const Message &message) const;
     Result<Subject> loadSubject(MessageId id) const;
+    Result<Subject> nextSubject(MessageCursor &messages) const;
+    Result<ReprocessStep> stepFor(const Subject &subject,
+                                  const std::optional<std::vector<MetaDataId>> &destinations) const;
     Result<MessageFacts> factsOf(const Subject &subject) const;
     Result<DestinationFacts> factsAt(const Subject &subject,
                                      const ConnectorConfig &destination) const;

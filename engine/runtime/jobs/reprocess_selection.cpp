@@ -2,6 +2,7 @@
 #include "engine/runtime/jobs/reprocess_selection.h"
 
 #include "engine/runtime/jobs/reprocess_planner.h"
+#include "engine/store/message_cursor.h"
 #include "engine/store/outcomes/message_relatives.h"
 
 namespace millrace {
@@ -188,11 +189,13 @@ Result<DeliveredCounts> removeDelivered(std::vector<MessageId> &ids, MessageRead
 }
 
 // `planned` has the messages that earlier calls have added.
-void addMessage(MessageId id, const ReprocessRequest &request, const ReprocessPlanner &planner,
-                const SendSet &resent, std::set<MessageId> &planned, ReprocessSelection &selection)
+void addNextMessage(MessageCursor &messages, const ReprocessRequest &request,
+                    const ReprocessPlanner &planner, const SendSet &resent,
+                    std::set<MessageId> &planned, ReprocessSelection &selection)
 {
     ReprocessPlan &plan = selection.plan;
-    Result<ReprocessStep> step = planner.plan(id, std::nullopt);
+    const MessageId id = messages.nextId();
+    Result<ReprocessStep> step = planner.planForList(messages);
     if (step && !request.isRepair() && step->decision.isChosen()) {
         ReprocessItem rest{id, step->original, step->decision.destinations};
         const SendSet::Overlap overlap = resent.subtractFrom(plan.channelId, rest);
@@ -397,8 +400,9 @@ Result<ReprocessSelection> selectForReprocessing(const ReprocessRequest &request
         plan.outdated.offeredColumns = offeredKeyColumns(planner.channel());
     }
     std::set<MessageId> planned = routedAgain;
-    for (auto id = ids.begin(); id != ids.end() && control.checkpoint(0, 0); ++id)
-        addMessage(*id, request, planner, resent, planned, selection);
+    for (MessageCursor messages(reader, plan.channelId, ids);
+         !messages.atEnd() && control.checkpoint(0, 0);)
+        addNextMessage(messages, request, planner, resent, planned, selection);
     if (control.isStopped())
         return Error{ErrorCode::Stopped, JobControl::reason()};
 

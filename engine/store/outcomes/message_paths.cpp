@@ -274,10 +274,10 @@ private:
     {
         ASSIGN_OR_RETURN(
             QSqlQuery rows,
-            target.connection.query(
+            target.queryAbout(
+                ids,
                 u"SELECT id, received_date, origin_message_id, origin_metadata_id FROM d_m%1"
-                " WHERE origin_message_id IN (%2) AND origin_channel_id = ?"_s.arg(
-                    QString::number(target.local), ids),
+                " WHERE origin_message_id IN (?) AND origin_channel_id = ?"_s.arg(target.local),
                 {sender.id}));
         while (rows.next()) {
             Node &node = m_paths.m_nodes.at({sender.id, rows.value(2).toLongLong()});
@@ -296,10 +296,11 @@ private:
     {
         ASSIGN_OR_RETURN(
             QSqlQuery rows,
-            channel.connection.query(
+            channel.queryAbout(
+                ids,
                 u"SELECT message_id, kind, metadata_id, target_channel_id, target_message_id,"
                 " outcome, resolved_by, reference FROM path_entry"
-                " WHERE channel_id = ? AND message_id IN (%1)"_s.arg(ids),
+                " WHERE message_id IN (?) AND channel_id = ?"_s,
                 {channel.id}));
         while (rows.next()) {
             Node &node = m_paths.m_nodes.at({channel.id, rows.value(0).toLongLong()});

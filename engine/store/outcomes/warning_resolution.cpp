@@ -139,11 +139,11 @@ void applyToWarnings(const UserResolution &resolution, MetaDataId connector, War
 Result<std::vector<MessageId>> originalsOfRun(const ChannelRows &channel,
                                               const WriteBatch::ResolveWarnings &run)
 {
-    return channel.idList(
-        u"WITH RECURSIVE originals(id) AS (SELECT id FROM d_m%1 WHERE id IN (%2) UNION"
+    return channel.idsAbout(
+        sqlList(run.earlier),
+        u"WITH RECURSIVE originals(id) AS (SELECT id FROM d_m%1 WHERE id IN (?) UNION"
         " SELECT m.original_id FROM originals o JOIN d_m%1 m ON m.id = o.id"
-        " WHERE m.import_id IS NULL) SELECT id FROM originals WHERE id < ?"_s.arg(
-            QString::number(channel.local), sqlList(run.earlier)),
+        " WHERE m.import_id IS NULL) SELECT id FROM originals WHERE id < ?"_s.arg(channel.local),
         {run.messageId});
 }
 

@@ -373,11 +373,11 @@ Result<std::vector<MessageId>> candidates(const ChannelRows &channel, const Mess
         values += *query.since;
     }
 
-    if (!query.ids.empty()) {
-        QStringList ids;
-        for (const MessageId wanted : query.ids)
-            ids += QString::number(wanted);
-        sql += u" AND %1 IN (%2)"_s.arg(id, ids.join(u','));
+    if (query.ids.size() == 1) { // The statement is then the same for each message.
+        sql += u" AND %1 = ?"_s.arg(id);
+        values += query.ids.front();
+    } else if (!query.ids.empty()) {
+        sql += u" AND %1 IN (%2)"_s.arg(id, sqlList(query.ids));
     }
 
     if (!query.withoutIds.empty())

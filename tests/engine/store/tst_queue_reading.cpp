@@ -3,8 +3,10 @@
 
 #include "engine/base/literals.h"
 #include "engine/db/sql_connection.h"
+#include "engine/store/message_cursor.h"
 #include "tests/engine/store/store_samples.h"
 #include "tests/engine/store/test_database.h"
+#include "tests/support/need.h"
 #include "tests/support/test_main.h"
 
 #include <limits>
@@ -33,7 +35,8 @@ private Q_SLOTS:
     void pendingIsAnyDestination();
     void rowsOfOtherServersAreNotSeen();
     void unknownChannelIsNotFound();
-    void batchIsLimitedByRawSize();
+    void batchIsLimitedByContentSize();
+    void cursorReturnsWhatLoadDoes();
 
 private:
     Result<void> commit(WriteBatch batch)
@@ -115,11 +118,12 @@ std::vector<MessageId> TestQueueReading::idsOf(const ConnectorMessageQuery &quer
     return ids;
 }
 
-void TestQueueReading::batchIsLimitedByRawSize()
+void TestQueueReading::batchIsLimitedByContentSize()
 {
     for (const MessageId id : {1, 3, 4})
         storeMessage(id, MessageStatus::Transformed, {MessageStatus::Sent}, QByteArray::number(id));
-    const qint64 size = m_reader->load(channelA, 1)->connectorMessages[0].raw->data.size();
+    const ConnectorMessage source = m_reader->load(channelA, 1)->connectorMessages[0];
+    const qint64 size = source.raw->data.size() + source.encoded->data.size();
     const std::vector<MessageId> ids{1, 2, 3, 4};
 
     const auto two = m_reader->loadBatch(channelA, ids, {}, 2 * size);
@@ -134,6 +138,60 @@ void TestQueueReading::batchIsLimitedByRawSize()
     QCOMPARE(one->size(), 1u);
     QVERIFY(one->at(0)->connectorMessages.at(0).raw);
     QVERIFY(!one->at(0)->connectorMessages.at(0).encoded);
+}
+
+void TestQueueReading::cursorReturnsWhatLoadDoes()
+{
+    using test::need;
+    constexpr MessageId missing = 33, original = 5, copy = 70, routed = 71, large = 40;
+    std::vector<MessageId> ids;
+    WriteBatch batch(channelA, development());
+    for (MessageId id = 1; id <= 80; ++id) {
+        ids.push_back(id);
+        if (id == missing)
+            continue;
+        batch.insertMessage(id, someTime + id, id == copy ? std::optional(original) : std::nullopt,
+                            id == routed ? std::optional(MessageOrigin{channelA, 6, 0})
+                                         : std::nullopt);
+        ConnectorMessage source = connectorMessage(id, 0);
+        source.metaData = {{u"MRN"_s, QString::number(id)}};
+        batch.insertConnectorMessage(source);
+        batch.storeMetaData(source);
+        batch.storeContent(source, ContentType::Raw, QByteArray::number(id), u"RAW"_s);
+        if (id == large)
+            batch.storeContent(source, ContentType::Encoded, QByteArray(5 << 20, 'x'), u"RAW"_s);
+        if (id % 7 == 0)
+            batch.storeAttachment(id, {u"a"_s, u"text/plain"_s, QByteArray(id, 'a')});
+    }
+    QVERIFY_OK(commit(std::move(batch)));
+
+    std::vector<MessageId> withRelatives, endsOfPages;
+    MessageCursor cursor(*m_reader, channelA, ids);
+    for (const MessageId id : ids) {
+        QCOMPARE(cursor.nextId(), id);
+        const Result<Message> paged = cursor.next();
+        if (cursor.mayHaveRelatives())
+            withRelatives.push_back(id);
+        if (cursor.atEndOfPage())
+            endsOfPages.push_back(id);
+        if (id == missing) {
+            QCOMPARE(paged.error().code, ErrorCode::NotFound);
+            continue;
+        }
+
+        const Message single = need(m_reader->load(channelA, id));
+        QVERIFY_OK(paged);
+        QCOMPARE(paged->connectorMessages.at(0).raw->data, QByteArray::number(id));
+        QVERIFY(paged->connectorMessages.at(0).metaData == single.connectorMessages.at(0).metaData);
+        QCOMPARE(paged->attachments.size(), id % 7 == 0 ? 1u : 0u);
+        QCOMPARE(paged->continuations.size(), id == 6 ? 1u : 0u);
+        QCOMPARE(paged->continuations.size(), single.continuations.size());
+    }
+    QVERIFY(cursor.atEnd());
+    QCOMPARE(withRelatives, (std::vector{original, copy, routed}));
+    QVERIFY(std::ranges::contains(endsOfPages, large - 1)
+            && std::ranges::contains(endsOfPages, large));
+    QVERIFY(endsOfPages.size() < 10);
 }
 
 void TestQueueReading::queuedRowRoundTrips()
