@@ -6,6 +6,7 @@
 #include "engine/model/matching/base64_runs.h"
 #include "engine/model/matching/patient_search.h"
 #include "engine/store/search/decoded_text.h"
+#include "engine/store/search/pattern_literals.h"
 #include "engine/store/search/searchable_content.h"
 #include "engine/store/search/shown_text.h"
 
@@ -26,6 +27,9 @@ constexpr qsizetype wordsOffset = warningGroupsOffset + 2;
 // The words that are in the same groups form a line, which four letters from A to P follow. Those
 // are the bits of the groups. Since no word has capitals, a search cannot find anything in them.
 constexpr int groupLetters = 4;
+// A list with Base64 has this word if it marks the fields with it. Those of version 1.6 do not.
+constexpr std::string_view hasFieldMarks = "#marked";
+constexpr std::string_view markOfAnyField = "#any";
 
 // Maps each byte of a word to its lower case, and all others to a space.
 constexpr auto wordBytes = [] {
@@ -52,6 +56,39 @@ QByteArray foldedWords(const QByteArray &original)
     for (char &c : text)
         c = wordBytes[uchar(c)];
     return text;
+}
+
+// Returns a word such as "#obx5", which stands for Base64 in that field.
+QByteArray markOfField(const FieldPath &path)
+{
+    const QByteArray segment = foldedWords(path.segment.left(3).toUtf8()).replace(' ', '_');
+    return '#' + segment + QByteArray::number(path.field);
+}
+
+// Returns the mark of the HL7 field whose values `condition` tests, if there is one.
+QByteArray markOfSearchedField(const ContentCondition &condition)
+{
+    const auto isMarkedType = [marked = fieldContentTypes()](ContentType type) {
+        return std::ranges::contains(marked, type);
+    };
+    const Result<FieldSelector> path = FieldSelector::parse(condition.field);
+    const bool isMarked = path && path->syntax() == FieldSelector::Syntax::Hl7
+        && std::ranges::all_of(condition.types, isMarkedType);
+    return isMarked ? markOfField(path->field()) : QByteArray();
+}
+
+// Returns texts of which a match of a Pattern has one. In them, `*` stands for any characters.
+QStringList textsOfPattern(const ContentCondition &condition)
+{
+    QStringList texts;
+    for (const ListedValue &value : condition.listed)
+        texts += value.text;
+    if (!texts.isEmpty() || condition.kind != ContentCondition::Kind::Pattern)
+        return texts;
+
+    for (const QString &literal : requiredLiteralsOf(condition.text))
+        texts += u'*' + literal + u'*';
+    return texts;
 }
 
 // Sent content begins with its connector's settings. Returns it from the last indented tag that
@@ -196,6 +233,19 @@ quint16 groupsWithPart(QByteArrayView lines, const WordQuery::Part &part)
     return groups;
 }
 
+// Returns the groups with Base64 in the field `mark`. If that is empty, any Base64 counts.
+quint16 groupsWithBase64(const QByteArray &list, const QByteArray &mark)
+{
+    const auto groupsWith =
+        [lines = QByteArrayView(list).sliced(wordsOffset)](QByteArrayView word) {
+            return groupsWithPart(lines, {.text = word.toByteArray(), .endsWord = true});
+        };
+    const auto all = qFromLittleEndian<quint16>(list.constData() + base64GroupsOffset);
+    if (all == 0 || mark.isEmpty() || groupsWith(hasFieldMarks) == 0)
+        return all;
+    return groupsWith(mark) | groupsWith(markOfAnyField);
+}
+
 } // namespace
 
 void WordListBuilder::addContent(int position, ContentType type, const QByteArray &content,
@@ -212,6 +262,16 @@ void WordListBuilder::addContent(int position, ContentType type, const QByteArra
     if (isLeftOut(position))
         return;
 
+    m_hasSkippedBase64 = false;
+    addWordsOfContent(position, type, content);
+    if (!m_hasSkippedBase64 || isLeftOut(position) || !addWord(position, hasFieldMarks))
+        return;
+    if (std::ranges::contains(fieldContentTypes(), type))
+        addValuesBesideBase64(position, shownMessage(type, content));
+}
+
+void WordListBuilder::addWordsOfContent(int position, ContentType type, const QByteArray &content)
+{
     if (type == ContentType::Sent)
         return addWrapped(position, type, content);
 
@@ -272,8 +332,10 @@ void WordListBuilder::addWrapped(int position, ContentType type, const QByteArra
 QByteArray WordListBuilder::skipBase64(int position, const QByteArray &content)
 {
     const QByteArray text = withoutBase64(content);
-    if (text.size() < content.size())
+    if (text.size() < content.size()) {
         m_groupsWithBase64 |= groupBitOf(position);
+        m_hasSkippedBase64 = true;
+    }
     return text;
 }
 
@@ -315,6 +377,26 @@ void WordListBuilder::addFieldWords(int position, const QByteArray &message)
     addWords(position, values.toUtf8());
 }
 
+// Reads the values as a search does, and adds for each either its words or the mark of its field. A
+// short value can be part of a run of Base64 too, such as one that goes on in the next line.
+void WordListBuilder::addValuesBesideBase64(int position, const QByteArray &message)
+{
+    const Outline outline = outlineIn(FieldSelector::Syntax::Hl7, message);
+    if (outline.isTruncated) {
+        addWord(position, markOfAnyField);
+        return;
+    }
+
+    QString values;
+    for (const FieldRange &range : outline.fields) {
+        if (range.end - range.start < minBase64Run)
+            values.append(hl7ValueAt(message, range)).append(u' ');
+        else if (!addWord(position, markOfField(range.path).toStdString()))
+            return;
+    }
+    addWords(position, values.toUtf8());
+}
+
 // Returns the words that the cache lacks, and puts them into it.
 std::vector<std::string_view> WordListBuilder::unseenWords(const QByteArray &folded, quint16 group)
 {
@@ -341,31 +423,40 @@ std::vector<std::string_view> WordListBuilder::unseenWords(const QByteArray &fol
 
 void WordListBuilder::addWords(int position, const QByteArray &text)
 {
+    const QByteArray folded = foldedWords(text);
+    for (const std::string_view word : unseenWords(folded, groupBitOf(position))) {
+        if (!addWord(position, word))
+            return;
+    }
+}
+
+bool WordListBuilder::addWord(int position, std::string_view word)
+{
     const auto giveUp = [&] {
-        m_recentWords.fill({}); // It has words that the table lacks.
+        // These stand for words that the table lacks.
+        m_recentWords.fill({});
+        m_contentsOfGroup.clear();
         leaveOut(position);
+        return false;
     };
 
-    const QByteArray folded = foldedWords(text);
-    const std::vector<std::string_view> words = unseenWords(folded, groupBitOf(position));
-    for (const std::string_view word : words) {
-        constexpr size_t maxWordBytes = 4096; // Such data would take the room of many messages.
-        if (word.size() > maxWordBytes)
-            return giveUp();
+    constexpr size_t maxWordBytes = 4096; // Such data would take the room of many messages.
+    if (word.size() > maxWordBytes)
+        return giveUp();
 
-        Slot &slot = slotFor(word);
-        if (slot.groups == 0) {
-            m_bytesLeft -= std::ssize(word) + 1;
-            if (m_bytesLeft < 0)
-                return giveUp();
-            slot = {quint32(m_letters.size()), quint16(word.size())};
-            m_letters += word;
-            ++m_wordCount;
-        }
-        slot.groups |= groupBitOf(position);
-        if (2 * m_wordCount > m_slots.size())
-            growTable();
+    Slot &slot = slotFor(word);
+    if (slot.groups == 0) {
+        m_bytesLeft -= std::ssize(word) + 1;
+        if (m_bytesLeft < 0)
+            return giveUp();
+        slot = {quint32(m_letters.size()), quint16(word.size())};
+        m_letters += word;
+        ++m_wordCount;
     }
+    slot.groups |= groupBitOf(position);
+    if (2 * m_wordCount > m_slots.size())
+        growTable();
+    return true;
 }
 
 std::string_view WordListBuilder::wordIn(const Slot &slot) const
@@ -468,6 +559,7 @@ void WordQuery::requireText(const ContentCondition &condition)
     const auto canBeInBase64 = [&](const QString &value) {
         return isField && (!isWholeValue || value.contains(u'*') || value.size() >= minBase64Line);
     };
+    const QByteArray mark = isWholeValue ? markOfSearchedField(condition) : QByteArray();
     const auto requireOneOf = [&](std::vector<Part> parts, bool mayBeInBase64) {
         bool isInWarningText = false;
         for (Part &part : parts) {
@@ -475,7 +567,7 @@ void WordQuery::requireText(const ContentCondition &condition)
             part.endsWord &= isWholeValue;
             isInWarningText |= !isField && isInTextOfAnyWarning(part.text);
         }
-        m_requirements.push_back({std::move(parts), mayBeInBase64, isInWarningText});
+        m_requirements.push_back({std::move(parts), mayBeInBase64, isInWarningText, mark});
     };
 
     if (condition.kind == ContentCondition::Kind::Text) {
@@ -484,15 +576,15 @@ void WordQuery::requireText(const ContentCondition &condition)
     }
 
     std::vector<Part> longest;
-    for (const ListedValue &value : condition.listed) {
-        const std::vector<Part> parts = partsOfValue(value.text);
+    const QStringList texts = textsOfPattern(condition);
+    for (const QString &text : texts) {
+        const std::vector<Part> parts = partsOfValue(text);
         if (parts.empty())
             return;
         longest.push_back(longestPartOf(parts));
     }
     if (!longest.empty())
-        requireOneOf(longest,
-                     std::ranges::any_of(condition.listed, canBeInBase64, &ListedValue::text));
+        requireOneOf(longest, std::ranges::any_of(texts, canBeInBase64));
 }
 
 void WordQuery::requireCondition(const QString &label)
@@ -548,7 +640,7 @@ quint16 WordQuery::groupsIn(const QByteArray &list) const
     for (const Requirement &requirement : m_requirements) {
         quint16 possible = 0;
         if (requirement.mayBeInBase64)
-            possible = qFromLittleEndian<quint16>(list.constData() + base64GroupsOffset);
+            possible = groupsWithBase64(list, requirement.fieldMark);
         else if (requirement.isInWarningText)
             possible = qFromLittleEndian<quint16>(list.constData() + warningGroupsOffset);
         for (const Part &part : requirement.alternatives)

@@ -8,6 +8,9 @@
 /// A word is a run of letters and digits outside Base64, without case and accents. If a message
 /// contains "Lee^Ann", one of its words contains "lee" and one contains "ann". So a list can name
 /// too many messages, but never too few.
+///
+/// Words that begin with `#` say which HL7 fields have the Base64. A search for `PID-5.1~^Lee` then
+/// need not read the messages with a document in OBX-5.
 
 #include "engine/model/config/channel_config.h"
 #include "engine/model/queries/message_query.h"
@@ -67,11 +70,15 @@ private:
     static constexpr int recentWordBits = 11;
 
     std::vector<std::string_view> unseenWords(const QByteArray &folded, quint16 group);
+    void addWordsOfContent(int position, ContentType type, const QByteArray &content);
     void addWrapped(int position, ContentType type, const QByteArray &content);
     QByteArray skipBase64(int position, const QByteArray &content);
     void addText(int position, const QByteArray &text);
     void addFieldWords(int position, const QByteArray &message);
+    void addValuesBesideBase64(int position, const QByteArray &message);
     void addWords(int position, const QByteArray &text);
+    /// Returns false if it has left the message out instead.
+    bool addWord(int position, std::string_view word);
     std::string_view wordIn(const Slot &slot) const;
     Slot &slotFor(std::string_view word);
     void growTable();
@@ -86,6 +93,7 @@ private:
     ListedMessages m_leftOut;
     quint16 m_groupsWithBase64 = 0;
     quint16 m_groupsWithWarnings = 0;
+    bool m_hasSkippedBase64 = false; ///< In the current content.
     qint64 m_bytesLeft = 64 << 10;
     quint16 m_currentGroup = 0;
     QSet<QByteArray> m_contentsOfGroup; ///< Many stages and maps are the same.
@@ -98,7 +106,7 @@ public:
     /// `columns` are those of the query's channel.
     WordQuery(const MessageQuery &query, const std::vector<MetaDataColumn> &columns);
 
-    /// Returns true if no list can help, as for a negation or a regular expression.
+    /// Returns true if no list can help, as for a negation or the pattern `\d+`.
     bool isEmpty() const { return m_requirements.empty() && m_alternatives.empty(); }
     /// Returns the messages of a result of WordListBuilder::finish() that may match.
     ListedMessages candidatesIn(const QByteArray &list) const;
@@ -117,6 +125,7 @@ private:
         std::vector<Part> alternatives;
         bool mayBeInBase64 = false;
         bool isInWarningText = false;
+        QByteArray fieldMark = {}; ///< Set if only the Base64 in one HL7 field matters.
     };
 
     void requireText(const ContentCondition &condition);

@@ -2,9 +2,11 @@
 // Tests the word lists on each database. A search that names the IDs does not use them, so any
 // difference from its result is a defect.
 #include "engine/db/writer_pool.h"
+#include "engine/model/matching/search_pattern.h"
 #include "engine/store/backup/backup.h"
 #include "engine/store/backup/database_check.h"
 #include "engine/store/schema/schema.h"
+#include "engine/store/search/pattern_literals.h"
 #include "engine/store/search/search_index.h"
 #include "tests/engine/store/test_database.h"
 #include "tests/support/dicom_samples.h"
@@ -30,6 +32,13 @@ MessageQuery withText(const QString &text, const QString &field = {})
 {
     MessageQuery query = everythingOf(channelA);
     query.contents.push_back({.text = text, .field = field});
+    return query;
+}
+
+MessageQuery withPattern(const QString &pattern, const QString &field = {})
+{
+    MessageQuery query = withText(pattern, field);
+    query.contents.front().kind = ContentCondition::Kind::Pattern;
     return query;
 }
 
@@ -326,6 +335,91 @@ private Q_SLOTS:
         QCOMPARE(found(withText(u"beside"_s)), Ids{41});
         QCOMPARE(scanned(withText(u"nobody"_s)), 0);
         QCOMPARE(scanned(withText(u"nobody"_s, u"OBX-1"_s)), 0);
+    }
+
+    void base64MattersOnlyInTheSearchedField()
+    {
+        const QByteArray run = QByteArray("qUx7Zp0aB3").repeated(30);
+        const QByteArray line = run.first(76) + '\r';
+        const QByteArray header = "MSH|^~\\&|A\r";
+        const QByteArray contents[] = {
+            header + "PID|1||||Roe\rOBX|1|ED|||" + run,
+            header + "PID|1||||Samples" + run,
+            "<ADT><PID><PID.5><PID.5.1>Samples" + run + "</PID.5.1></PID.5></PID></ADT>",
+            "MSH+^~\\&+A\rPID+1+" + run + "+++Samples7+" + run,
+            header + "OBX|1|ED|||" + line.repeated(5) + "PID|1||||Sampleson",
+            header + "PID|1||||Ensamples"};
+        std::set<MessageId> ids;
+        for (const QByteArray &content : contents)
+            add(*ids.insert(wordGroupMessages * std::ssize(ids) + 1).first, content);
+        index();
+
+        for (const MessageQuery &query :
+             {withPattern(u"^Samples"_s, u"PID-5.1"_s), withText(u"samples*"_s, u"PID-5.1"_s)}) {
+            QCOMPARE(found(withoutLists(query, ids)), (Ids{65, 49, 33, 17}));
+            QCOMPARE(found(query), (Ids{65, 49, 33, 17}));
+        }
+        QCOMPARE(found(withPattern(u"x7Zp"_s, u"OBX-5"_s)), (Ids{65, 1}));
+        QCOMPARE(scanned(withPattern(u"^Nobody"_s, u"PID-5.1"_s)), 2 * wordGroupMessages);
+        QCOMPARE(scanned(withPattern(u"^Nobody"_s, u"PID-7"_s)), 0);
+    }
+
+    void aPatternNeedsOneOfItsLiterals()
+    {
+        const std::pair<QString, QStringList> rows[] = {
+            {u"^(Smith|Jones)s?$"_s, {u"Smith"_s, u"Jones"_s}},
+            {u"^Ban[b-d]"_s, {u"Ban"_s}},
+            {u"(?-i)colou?r"_s, {u"colo"_s}},
+            {uR"(\d+-(?:north)?ward\.7)"_s, {u"ward"_s}},
+            {u"ab+cde"_s, {u"cde"_s}},
+            {u"a[|(]bc"_s, {u"bc"_s}},
+            {u"Lee|"_s, {}},
+            {u"(?x)L e e # name"_s, {}},
+            {u"(?!Lee)"_s, {}},
+            {uR"(\x4cee)"_s, {}},
+            {uR"(\QLe\E?)"_s, {}},
+            {u"Lee{a|b}"_s, {}},
+            {u"a(*ACCEPT)Lee"_s, {}}};
+        for (const auto &[pattern, literals] : rows)
+            QCOMPARE(requiredLiteralsOf(pattern), literals);
+
+        addPatients(60);
+        index();
+        const MessageQuery query = withPattern(u"^7(0022220|0055550)\\b"_s, u"PID-3.1"_s);
+        QCOMPARE(found(query), (Ids{50, 20}));
+        QCOMPARE(scanned(query), 2 * wordGroupMessages);
+    }
+
+    void randomPatternsMatchNothingWithoutTheirLiterals()
+    {
+        const QStringList items =
+            uR"(a a b b c ab . | ( (?: (?i) (?-i: (?= ) ) ? * + +? {0} {2} {0,1} {1,} { } [ab] [^a])"
+            uR"( []a] [ ] ^ $ \b \d \w \. \| \( \\ \1 \Q \E \x61 (?#a) (?x) ä)"_s.split(u' ');
+        QStringList texts{QString()};
+        for (qsizetype at = 0; texts[at].size() < 4; ++at) {
+            for (const QChar next : u"aBc"_s)
+                texts += texts[at] + next;
+        }
+
+        std::mt19937 random(7);
+        int withLiterals = 0;
+        for (int round = 0; round < 5000; ++round) {
+            QString pattern;
+            for (auto count = 1 + random() % 7; count > 0; --count)
+                pattern += items[qsizetype(random() % size_t(items.size()))];
+            const QRegularExpression compiled = compileSearchPattern(pattern);
+            const QStringList literals = compiled.isValid() ? requiredLiteralsOf(pattern)
+                                                            : QStringList();
+            withLiterals += literals.isEmpty() ? 0 : 1;
+            for (const QString &text :
+                 literals.isEmpty() ? QStringList() : texts.filter(compiled)) {
+                const auto isInText = [&text](const QString &literal) {
+                    return text.contains(literal, Qt::CaseInsensitive);
+                };
+                QVERIFY2(std::ranges::any_of(literals, isInText), qPrintable(pattern));
+            }
+        }
+        QVERIFY(withLiterals > 100);
     }
 
     void aWholeValueNeedsAWholeWord()
