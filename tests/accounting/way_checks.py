@@ -72,6 +72,7 @@ class WayOracle:
             if each.carrier is not Carrier.RESPONSE_MAP
         }
         self._may_lack = set()  # places
+        self._cut_off = set()  # places that an exception has kept the last repair from
         self._runs_seen, self._attempts_seen = 0, collections.Counter()
 
     def receiver(self, number):
@@ -277,6 +278,13 @@ class WayOracle:
         passed = {each.number for each in runs if each.what == "passed"}
         statuses = row.statuses | dict.fromkeys(ran - passed, "FILTERED")
 
+        threw = {each.number for each in runs if each.what == "threw"}
+        for number in self.numbers:
+            if number in ran:
+                self._cut_off.discard((number, row.id))
+            elif repair and threw & set(self._earlier(number)):
+                self._cut_off.add((number, row.id))
+
         for number in (ran - dropped) & self.links.keys():
             link, place = self.links[number], (number, row.id)
             content = Content(statuses, was_interrupted=bool(repair and repair.was_killed))
@@ -398,8 +406,12 @@ class WayOracle:
         status, watched = row.statuses.get(number), self.links[number].watches
         if status == "QUEUED" or {0, number} & set(row.open_failures):
             return True
+        follows_failure = bool(set(self._earlier(number)) & set(row.open_failures))
         if number > 0 and not status:
-            return bool(set(self._earlier(number)) & set(row.open_failures))
+            return follows_failure
+        # It is still filtered from the run before, and the repair of that failure will include it.
+        if status == "FILTERED" and follows_failure and (number, row.id) in self._cut_off:
+            return True
         if (number, row.id) in self._may_lack:
             return True
         if not watched:
