@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <QByteArray>
-
-#include <optional>
+#include "engine/text/base64.h"
 
 namespace millrace {
 
@@ -11,6 +9,8 @@ namespace millrace {
 /// and accepts the URL-safe alphabet, as OIE does. Returns nothing if `text` is not valid Base64.
 inline std::optional<QByteArray> bytesFromBase64(const QByteArray &text)
 {
+    if (std::optional<QByteArray> bytes = decodeRegularBase64(text))
+        return bytes;
     const QByteArray compact = text.simplified().replace(' ', "");
     auto decoded = QByteArray::fromBase64Encoding(compact, QByteArray::AbortOnBase64DecodingErrors);
     if (!decoded && !text.trimmed().contains(' ')) { // Words with hyphens are not Base64.

@@ -2,6 +2,7 @@
 #include "engine/datatype/delimiter.h"
 
 #include "engine/text/byte_order_mark.h"
+#include "engine/text/byte_search.h"
 
 #include <QString>
 
@@ -109,7 +110,7 @@ QByteArray convertLineBreaks(const QByteArray &text, QByteArrayView delimiter)
     const char *at = text.constData();
     const char *const end = at + text.size();
     while (at != end) {
-        const char *stop = std::find_if(at, end, [](char c) { return c == '\r' || c == '\n'; });
+        const char *stop = at + findAnyByte<'\r', '\n'>({at, end});
         out.append(at, stop - at);
         if (stop == end)
             break;

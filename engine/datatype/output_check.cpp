@@ -4,11 +4,11 @@
 #include "engine/base/literals.h"
 #include "engine/datatype/hl7v2/er7_check.h"
 #include "engine/datatype/output_syntax.h"
+#include "engine/text/byte_search.h"
 
 #include <QRegularExpression>
 
 #include <algorithm>
-#include <cstring>
 
 namespace millrace {
 
@@ -22,19 +22,10 @@ constexpr char brokenLineMark[] = "broken-line";
 constexpr char escapeMark[] = "escape";
 
 // Every message passes here, so each check first looks for a few bytes, and only then uses a
-// pattern. For short texts, memmem() is several times faster than indexOf().
-qsizetype findBytes(QByteArrayView text, QByteArrayView wanted, qsizetype from = 0)
-{
-    if (from >= text.size())
-        return -1;
-    const void *found = memmem(text.data() + from, size_t(text.size() - from), wanted.data(),
-                               size_t(wanted.size()));
-    return found ? static_cast<const char *>(found) - text.data() : -1;
-}
-
+// pattern.
 bool hasBytes(QByteArrayView text, QByteArrayView wanted)
 {
-    return findBytes(text, wanted) >= 0;
+    return wanted.isEmpty() ? !text.isEmpty() : findBytes(text, wanted) >= 0;
 }
 
 // Returns whether `pattern` matches near an occurrence of `wanted`.

@@ -2,6 +2,7 @@
 #include "engine/text/charset.h"
 
 #include "engine/base/literals.h"
+#include "engine/text/byte_search.h"
 #include "engine/text/kept_bytes.h"
 
 #include <QStringConverter>
@@ -84,9 +85,10 @@ QByteArray utf8WithKeptBytes(QStringView text)
     return utf8 + text.sliced(done).toUtf8();
 }
 
-bool hasOnlyAscii(QByteArrayView bytes)
+// Other character sets that are based on ASCII may still differ in a few characters.
+bool hasAllOfAscii(const QByteArray &converterName)
 {
-    return std::ranges::all_of(bytes, [](uchar byte) { return byte < 0x80; });
+    return converterName == "ISO-8859-1" || converterName == "US-ASCII";
 }
 
 // ICU counts in 32 bits, so input is converted in slices of this many units.
@@ -254,6 +256,8 @@ QByteArray Charset::fromUtf8(const QByteArray &utf8, qsizetype *replacedCount) c
 {
     if (isUtf8())
         return withRestoredBytes(utf8);
+    if (hasAllOfAscii(m_converterName) && hasOnlyAscii(utf8))
+        return utf8;
     if (!hasKeptBytes(utf8))
         return encodeCharacters(utf8, replacedCount);
 

@@ -2,6 +2,7 @@
 #include "engine/text/json_text.h"
 
 #include "engine/text/byte_order_mark.h"
+#include "engine/text/byte_search.h"
 
 #include <QLocale>
 
@@ -50,13 +51,19 @@ void appendJsonString(QByteArray &out, QStringView text)
 {
     if (text.size() > out.size()) // Reserving for every string would defeat geometric growth.
         out.reserve(out.size() + text.size() + 2);
-    const auto plain = std::ranges::find_if(
-        text, [](QChar c) { return c.unicode() >= 0x80 || !isPlainInJson(c.unicode()); });
-    const qsizetype start = out.size();
-    out.resize(start + 1 + (plain - text.begin()));
-    out[start] = '"';
-    std::transform(text.begin(), plain, out.data() + start + 1, std::mem_fn(&QChar::toLatin1));
-    for (qsizetype i = plain - text.begin(); i < text.size(); ++i) {
+    const auto isSpecial = [](QChar c) {
+        return c.unicode() >= 0x80 || !isPlainInJson(c.unicode());
+    };
+    out += '"';
+    for (qsizetype i = 0; i < text.size(); ++i) {
+        const auto plain = text.begin() + i;
+        const auto special = std::find_if(plain, text.end(), isSpecial);
+        const qsizetype start = out.size();
+        out.resize(start + (special - plain));
+        std::transform(plain, special, out.data() + start, std::mem_fn(&QChar::toLatin1));
+        if (special == text.end())
+            break;
+        i = special - text.begin();
         const char16_t c = text[i].unicode();
         if (c < 0x80) {
             appendAscii(out, char(c));
@@ -87,8 +94,10 @@ void appendJsonString(QByteArray &out, QByteArrayView utf8)
         out.reserve(out.size() + utf8.size() + 2);
     out += '"';
     for (const char *at = utf8.begin(); at != utf8.end();) {
-        const char *special = std::find_if(at, utf8.end(),
-                                           [](char c) { return !isPlainInJson(uchar(c)); });
+        const char *special = at + findOffset(at, 0, utf8.end() - at, [](auto byte) {
+                                  return ((byte(0) >= 0) & (byte(0) < ' ')) | (byte(0) == '"')
+                                      | (byte(0) == '\\');
+                              });
         out.append(at, special - at);
         at = special;
         if (at != utf8.end())

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/text/kept_bytes.h"
 
+#include "engine/text/byte_search.h"
+
 #include <QList>
 #include <QString>
 
@@ -68,7 +70,7 @@ char byteOfEscape(QByteArrayView escape)
 
 KeptBytes keptBytesIn(QByteArrayView text)
 {
-    if (text.isValidUtf8())
+    if (hasOnlyAscii(text) || text.isValidUtf8())
         return KeptBytes::None;
 
     KeptBytes found = KeptBytes::None;

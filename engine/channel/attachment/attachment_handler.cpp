@@ -22,7 +22,7 @@ using Extracted = AttachmentHandler::Extracted;
 
 QByteArray textOf(const RawMessage &raw)
 {
-    return raw.form == ContentForm::Binary ? raw.content.toBase64() : raw.content;
+    return raw.form == ContentForm::Binary ? encodeBase64(raw.content) : raw.content;
 }
 
 TemplateText typeTemplate(const QString &configured)
@@ -362,7 +362,7 @@ public:
         if (!parts)
             return failed(parts.error());
 
-        Extracted extracted{parts->header.toBase64(), {}};
+        Extracted extracted{encodeBase64(parts->header), {}};
         // When reprocessing, the pixel data is already out, and the source map is the original's.
         if (parts->pieces.empty() && !raw.reprocessing && lacksPixelData(*file))
             extracted.sourceValues.insert(arrivedWithoutPixelsKey, true);
@@ -391,7 +391,7 @@ private:
         if (!parts)
             return failed(parts.error());
         return Extracted{
-            .content = parts->header.toBase64(),
+            .content = encodeBase64(parts->header),
             .attachments = {{Attachment::newId(), streamedPixelDataType, {}, parts->pixels}},
             .replacesStreamed = true};
     }

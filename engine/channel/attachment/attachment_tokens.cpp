@@ -9,6 +9,7 @@
 #include "engine/datatype/dicom/dicom_pixel_data.h"
 #include "engine/datatype/dicom/dicom_streaming.h"
 #include "engine/model/message/run_record.h"
+#include "engine/text/base64.h"
 
 #include <algorithm>
 #include <set>
@@ -136,7 +137,7 @@ Result<QByteArray> Reattacher::wholeDicom(Streamed streamed)
         && m_compiled.config.attachmentHandler.type == dicom;
     const Content &received = isDicom(m_message.raw) ? *m_message.raw : *header;
     if (storesPixels && stored.empty() && !m_message.sourceMap.contains(arrivedWithoutPixelsKey)
-        && lacksPixelData(QByteArray::fromBase64(received.data)))
+        && lacksPixelData(decodeBase64(received.data)))
         return missingAttachment();
     if (stored.empty())
         return header->data;
@@ -162,7 +163,7 @@ Result<QByteArray> Reattacher::wholeDicom(Streamed streamed)
 
     ASSIGN_OR_RETURN(const auto bytes, dicomFromBase64(header->data));
     ASSIGN_OR_RETURN(const auto whole, putPixelData(bytes, std::move(pieces)));
-    return whole.toBase64();
+    return encodeBase64(whole);
 }
 
 Result<QByteArray> Reattacher::withStreamedPixelData(const QByteArray &header, const QString &id,

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/attachment/streamed_content.h"
 
+#include "engine/text/base64.h"
+
 namespace millrace {
 
 Result<Attachment> loadIntoMemory(Result<Attachment> attachment, const BudgetLimits &limits)
@@ -15,7 +17,7 @@ Result<Attachment> loadIntoMemory(Result<Attachment> attachment, const BudgetLim
                                     QString::number(limits.memoryBytes))};
     }
     ASSIGN_OR_RETURN(const QByteArray bytes, content.read(limits.memoryBytes));
-    return Attachment{attachment->id, attachment->type, bytes.toBase64()};
+    return Attachment{attachment->id, attachment->type, encodeBase64(bytes)};
 }
 
 } // namespace millrace

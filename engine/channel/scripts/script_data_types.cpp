@@ -7,6 +7,7 @@
 #include "engine/datatype/dicom/dicom_pixel_data.h"
 #include "engine/datatype/dicom/picture_file.h"
 #include "engine/datatype/hl7v2/acknowledgement.h"
+#include "engine/text/base64.h"
 
 #include <QDateTime>
 
@@ -106,7 +107,7 @@ Result<QByteArray> RegistryDataTypes::withPixelData(const QByteArray &dicom,
 {
     ASSIGN_OR_RETURN(const auto header, dicomFromBase64(dicom));
     const auto whole = putPixelData(header, std::move(pieces));
-    return whole ? Result<QByteArray>(whole->toBase64()) : Result<QByteArray>(whole.error());
+    return whole ? Result<QByteArray>(encodeBase64(*whole)) : Result<QByteArray>(whole.error());
 }
 
 Result<int> RegistryDataTypes::frameCount(const QByteArray &dicom) const

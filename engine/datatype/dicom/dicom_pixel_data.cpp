@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/datatype/dicom/dicom_file.h"
+#include "engine/text/base64.h"
 
 #include <qendian.h>
 
@@ -93,6 +94,8 @@ Result<int> dicomFrameCount(const QByteArray &file)
 
 Result<QByteArray> dicomFromBase64(const QByteArray &text)
 {
+    if (std::optional<QByteArray> bytes = decodeRegularBase64(text); bytes && !bytes->isEmpty())
+        return std::move(*bytes);
     QByteArray digits = text;
     digits.removeIf([](char c) { return c == ' ' || c == '\n' || c == '\r' || c == '\t'; });
     auto decoded = QByteArray::fromBase64Encoding(std::move(digits),

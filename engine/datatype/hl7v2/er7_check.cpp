@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/datatype/hl7v2/hl7v2_header.h"
+#include "engine/text/byte_search.h"
 #include "engine/text/kept_bytes.h"
 
 #include <algorithm>
@@ -71,10 +72,8 @@ qsizetype findHl7Line(QByteArrayView message, QByteArrayView segmentDelimiter, C
     const bool endsAtLineBreaks = segmentDelimiter.isEmpty() || segmentDelimiter.contains('\r')
         || segmentDelimiter.contains('\n') || !rest.contains(segmentDelimiter);
     for (qsizetype number = 1; !rest.isEmpty(); ++number) {
-        qsizetype end = endsAtLineBreaks
-            ? std::ranges::find_if(rest, [](char c) { return c == '\r' || c == '\n'; })
-                - rest.begin()
-            : rest.indexOf(segmentDelimiter);
+        qsizetype end = endsAtLineBreaks ? findAnyByte<'\r', '\n'>(rest)
+                                         : rest.indexOf(segmentDelimiter);
         end = end < 0 ? rest.size() : end;
         // A template may put the bytes of a frame around each message.
         if (condition(rest.first(end).sliced(end > 0 && rest[0] == '\v' ? 1 : 0)))
@@ -145,8 +144,7 @@ QByteArray declaredHl7Charset(QByteArrayView message)
 
 std::optional<Diagnostic> declaredCharsetWarning(const QByteArray &message, const Charset &used)
 {
-    if (std::ranges::all_of(fromHeaderSegment(message), [](char c) { return uchar(c) < 0x80; })
-        || hasKeptBytes(message))
+    if (hasOnlyAscii(fromHeaderSegment(message)) || hasKeptBytes(message))
         return {};
     const auto declared = Charset::find(QString::fromLatin1(declaredHl7Charset(message)));
     if (!declared)

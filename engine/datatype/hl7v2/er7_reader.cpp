@@ -4,6 +4,7 @@
 #include "engine/datatype/hl7v2/er7_view.h"
 #include "engine/datatype/numbered_names.h"
 #include "engine/datatype/xml_text_writer.h"
+#include "engine/text/byte_search.h"
 
 #include <algorithm>
 #include <limits>
@@ -177,8 +178,11 @@ bool Er7View::isRegular() const
     const auto hasTooManyPieces = [this](QByteArrayView segment) {
         qsizetype pieces = 0;
         for (const QByteArrayView delimiter : {m_delimiters.field, m_delimiters.repetition,
-                                               m_delimiters.component, m_delimiters.subcomponent})
-            pieces += delimiter.isEmpty() ? 0 : segment.count(delimiter);
+                                               m_delimiters.component, m_delimiters.subcomponent}) {
+            for (qsizetype at = -1; !delimiter.isEmpty() && pieces <= maxChildren
+                 && (at = findBytes(segment, delimiter, at + 1)) >= 0;)
+                ++pieces;
+        }
         return pieces > maxChildren;
     };
 

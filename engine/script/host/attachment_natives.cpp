@@ -166,7 +166,7 @@ JSValue encodeMime(JSContext *context, JSValueConst, int argc, JSValueConst *arg
     return bytesToScript(Host::of(context), mimeBase64(*bytes));
 }
 
-JSValue decodeBase64(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
+JSValue decodedBytes(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
     const auto bytes = argc > 0 ? bytesFromScript(context, argv[0]) : std::nullopt;
     if (!bytes)
@@ -188,7 +188,7 @@ constexpr Function attachmentFunctions[] = {
     {"storeAttachment", storeAttachment, 5},
     {"reattach", reattach, 3},
     {"encodeMime", encodeMime, 1},
-    {"decodeBase64", decodeBase64, 1},
+    {"decodeBase64", decodedBytes, 1},
 };
 
 } // namespace

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/text/xml/xml_escaping.h"
 
+#include "engine/text/byte_search.h"
+
 #include <QChar>
 
 #include <algorithm>
@@ -134,15 +136,18 @@ QByteArray xmlCDataSection(QByteArrayView text)
 std::optional<XmlSyntaxError> appendDecodedXml(std::string &out, QByteArrayView raw,
                                                XmlContent content, UnpairedSurrogates surrogates)
 {
-    const auto isSpecial = [content](char c) {
-        return uchar(c) <= '&'
-            && (c == '\r' || (c == '&' && content != XmlContent::CData)
-                || ((c == '\n' || c == '\t') && content == XmlContent::Attribute));
+    const auto findSpecial = [content](QByteArrayView text) {
+        switch (content) {
+        case XmlContent::Text: return findAnyByte<'\r', '&'>(text);
+        case XmlContent::Attribute: return findAnyByte<'\r', '&', '\n', '\t'>(text);
+        case XmlContent::CData: break;
+        }
+        return findAnyByte<'\r'>(text);
     };
 
     std::string_view rest(raw.data(), size_t(raw.size()));
     for (;;) {
-        const auto plain = size_t(std::find_if(rest.begin(), rest.end(), isSpecial) - rest.begin());
+        const auto plain = size_t(findSpecial(rest));
         out.append(rest.substr(0, plain));
         rest.remove_prefix(plain);
         if (rest.empty())

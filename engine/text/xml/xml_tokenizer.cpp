@@ -2,6 +2,7 @@
 #include "engine/text/xml/xml_tokenizer.h"
 
 #include "engine/base/budget.h"
+#include "engine/text/byte_search.h"
 
 #include <algorithm>
 #include <array>
@@ -10,7 +11,7 @@ namespace millrace {
 
 namespace {
 
-enum XmlByteClass : quint8 { NameStart = 1, NamePart = 2, XmlSpace = 4, EndsPlainText = 8 };
+enum XmlByteClass : quint8 { NameStart = 1, NamePart = 2, XmlSpace = 4 };
 
 constexpr std::array<quint8, 256> xmlByteClasses = [] {
     std::array<quint8, 256> classes{};
@@ -22,8 +23,6 @@ constexpr std::array<quint8, 256> xmlByteClasses = [] {
     }
     for (const char c : {' ', '\t', '\n', '\r'})
         classes[uchar(c)] |= XmlSpace;
-    for (const char c : {'<', '&', '\r'})
-        classes[uchar(c)] |= EndsPlainText;
     return classes;
 }();
 
@@ -63,12 +62,10 @@ inline QByteArrayView XmlTokenizer::readName()
 
 inline XmlTokenizer::Token XmlTokenizer::readText()
 {
-    const char *at = m_at;
-    while (at != m_limit && !hasClass(*at, EndsPlainText))
-        ++at;
+    const char *at = m_at + findAnyByte<'<', '&', '\r'>({m_at, m_limit});
     m_needsDecoding = at != m_limit && *at != '<';
-    while (at != m_limit && *at != '<')
-        ++at;
+    if (m_needsDecoding)
+        at += findAnyByte<'<'>({at, m_limit});
     m_at = at;
     m_content = {m_begin, at};
     return Token::Text;
