@@ -52,6 +52,7 @@ millrace_add_module(millrace_script SEPARATE_FOLDERS analysis e4x host java mist
         host/checked_calls.cpp
         host/codec_natives.cpp
         host/database_natives.cpp
+        host/json_natives.cpp
         host/mail_natives.cpp
         host/natives.cpp
         host/object_natives.cpp
@@ -85,6 +86,7 @@ millrace_add_module(millrace_script SEPARATE_FOLDERS analysis e4x host java mist
         java/zone_natives.cpp
         js/bytecode_compiler.cpp
         js/java_box.cpp
+        js/long_text.cpp
         js/native_function.cpp
         member_path.cpp
         mistakes/call_checks.cpp

@@ -3,6 +3,7 @@ millrace_add_module(millrace_text
     DEPENDS
         millrace_base
     PRIVATE_DEPENDS
+        Boost::headers
         PkgConfig::icu
         PkgConfig::zlib
     SOURCES

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/literals.h"
 #include "engine/script/e4x/e4x_runtime.h"
+#include "engine/script/host/native_arguments.h"
 #include "engine/script/host/natives.h"
 #include "engine/script/host/rtf_text.h"
 #include "engine/script/js/native_function.h"
@@ -10,8 +11,8 @@
 #include "engine/text/base64.h"
 #include "engine/text/charset.h"
 
-#include <limits>
-#include <openssl/evp.h>
+#include <cstring>
+#include <span>
 
 namespace millrace {
 
@@ -43,38 +44,51 @@ JSValue rtfText(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     return js::newString(context, rtfToPlainText(text));
 }
 
-// Equals QByteArray::fromBase64() for text without padding. OpenSSL is several times faster, but
-// takes only whole groups of the alphabet.
-QByteArray decodeUnpadded(const QByteArray &text)
+// The memory of a typed array. It is empty for anything else.
+std::span<uint8_t> memoryOfArray(JSContext *context, JSValueConst array)
 {
-    const qsizetype whole = text.size() / 4 * 4;
-    if (whole > std::numeric_limits<int>::max())
-        return QByteArray::fromBase64(text);
-    QByteArray bytes;
-    bytes.reserve(whole / 4 * 3 + 2);
-    bytes.resize(whole / 4 * 3);
-    const int size = EVP_DecodeBlock(reinterpret_cast<unsigned char *>(bytes.data()),
-                                     reinterpret_cast<const unsigned char *>(text.data()),
-                                     int(whole));
-    if (size != bytes.size())
-        return QByteArray::fromBase64(text);
-    bytes += QByteArray::fromBase64(text.sliced(whole));
-    return bytes;
+    size_t offset = 0, length = 0, bufferSize = 0;
+    const js::Owned buffer(context,
+                           JS_GetTypedArrayBuffer(context, array, &offset, &length, nullptr));
+    uint8_t *const bytes = buffer.isException() ? nullptr
+                                                : JS_GetArrayBuffer(context, &bufferSize, buffer);
+    return bytes && offset + length <= bufferSize ? std::span(bytes + offset, length)
+                                                  : std::span<uint8_t>();
+}
+
+// copyBytes(source, from, target, at, count): needs no view of the range, unlike set().
+JSValue copyByteRange(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
+{
+    const NativeArguments arguments(context, argc, argv);
+    const auto index = [&](int i) { return size_t(arguments.whole(i, 0, INT32_MAX)); };
+    const size_t from = index(1), at = index(3), count = index(4);
+    if (count == 0)
+        return JS_UNDEFINED;
+    const std::span source = memoryOfArray(context, arguments.value(0));
+    const std::span target = memoryOfArray(context, arguments.value(2));
+    if (from + count > source.size() || at + count > target.size())
+        return JS_ThrowRangeError(context, "the range is outside the array");
+    std::memmove(target.data() + at, source.data() + from, count);
+    return JS_UNDEFINED;
 }
 
 } // namespace
 
 QByteArray decodeLenientBase64(JSContext *context, QByteArray text)
 {
-    if (text.contains('-') || text.contains('_')) // Searching is much faster than replacing.
+    const auto has = [&text](char c) {
+        return std::memchr(text.constData(), c, size_t(text.size()));
+    };
+    if (has('-') || has('_')) // Searching is much faster than replacing.
         text.replace('-', '+').replace('_', '/');
     QByteArray bytes;
     qsizetype firstSize = 0;
     for (qsizetype start = 0; start < text.size();) {
-        const qsizetype padding = text.indexOf('=', start);
+        const auto padding = qsizetype(
+            std::string_view(text.constData(), size_t(text.size())).find('=', size_t(start)));
         const qsizetype end = padding < 0 ? text.size() : padding;
         if (end > start)
-            bytes += decodeUnpadded(QByteArray::fromRawData(text.constData() + start, end - start));
+            bytes += decodeBase64(QByteArrayView(text).sliced(start, end - start));
         if (start == 0)
             firstSize = bytes.size();
         start = end + 1;
@@ -98,7 +112,10 @@ QByteArray encodeForScript(JSContext *context, const Charset &charset, const QBy
 
 void addCodecFunctions(JSContext *context, JSValueConst native)
 {
-    addNatives(context, native, {{"base64Lines", base64Lines, 1}, {"rtfText", rtfText, 1}});
+    addNatives(context, native,
+               {{"base64Lines", base64Lines, 1},
+                {"copyBytes", copyByteRange, 5},
+                {"rtfText", rtfText, 1}});
 }
 
 } // namespace millrace

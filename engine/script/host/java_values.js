@@ -876,11 +876,12 @@ const stringMethods = {
         return javaString(String(this).replaceAll(target, () => replacement));
     },
     replaceAll(pattern, replacement) {
-        noteRegExp(pattern, this);
-        if (regExp(pattern))
+        if (typeof pattern !== 'string' && regExp(pattern)) {
+            noteRegExp(pattern, this);
             return javaString(String(this).replace(
                 pattern.global ? pattern : new RegExp(pattern.source, pattern.flags + 'g'),
                 replacement));
+        }
         return javaString(native.regexReplace(
             replacement === '' ? String(this) : checkPairs(String(this), pattern), pattern,
             replacement, true));

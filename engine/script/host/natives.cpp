@@ -575,6 +575,7 @@ void addNativeFunctions(JSContext *context, JSValueConst native)
     addCheckedCallFunctions(context, native);
     addObjectFunctions(context, native);
     addCodecFunctions(context, native);
+    addJsonFunctions(context, native);
     addMailFunctions(context, native);
     addMessagePrototypes(context, native);
     addReplaceFunctions(context, native);

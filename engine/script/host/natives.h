@@ -20,6 +20,7 @@ void addNativeFunctions(JSContext *context, JSValueConst native);
 void addCheckedCallFunctions(JSContext *context, JSValueConst native);
 void addObjectFunctions(JSContext *context, JSValueConst native);
 void addCodecFunctions(JSContext *context, JSValueConst native); ///< Base64, digests, RTF.
+void addJsonFunctions(JSContext *context, JSValueConst native);
 void addMailFunctions(JSContext *context, JSValueConst native);
 void addReplaceFunctions(JSContext *context, JSValueConst native);
 void addXmlFunctions(JSContext *context, JSValueConst native);

@@ -41,6 +41,7 @@ define(base, {Date: RhinoDate, getClass: (object) => object.getClass()});
 
 const {parse} = JSON;
 define(JSON, {
+    stringify: native.plainStringifier(JSON.stringify, {}, []),
     parse(source, reviver) {
         const json = `${source}`;
         try {

@@ -7,6 +7,8 @@
 #include "engine/script/js/native_function.h"
 #include "engine/text/charset.h"
 
+#include <QScopeGuard>
+
 namespace millrace {
 
 namespace {
@@ -39,12 +41,16 @@ JSValue bytesOfText(JSContext *context, JSValueConst, int argc, JSValueConst *ar
 {
     const NativeArguments arguments(context, argc, argv);
     const auto charset = charsetArgument(context, arguments, 1);
-    const auto text = charset ? arguments.utf8(0) : std::nullopt;
-    if (!text)
+    size_t size = 0;
+    const char *const chars = charset ? JS_ToCStringLen(context, &size, arguments.value(0))
+                                      : nullptr;
+    if (!chars)
         return JS_EXCEPTION;
+    const auto freeChars = qScopeGuard([&] { JS_FreeCString(context, chars); });
+    const QByteArray text = QByteArray::fromRawData(chars, qsizetype(size));
     return bytesToScript(Host::of(context),
-                         arguments.isAbsent(2) ? encodeForScript(context, *charset, *text)
-                                               : charset->fromUtf8(*text));
+                         arguments.isAbsent(2) ? encodeForScript(context, *charset, text)
+                                               : charset->fromUtf8(text));
 }
 
 // textOfBytes(bytes, charset): accepts a byte[] or an array of numbers.

@@ -5,6 +5,7 @@
 #include "engine/script/host/natives.h"
 #include "engine/script/java/java_natives.h"
 #include "engine/script/js/native_function.h"
+#include "engine/text/base64.h"
 
 #include <memory>
 #include <openssl/evp.h>
@@ -192,11 +193,11 @@ JSValue base64(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
     const auto length = alphabet ? arguments.number(2) : std::nullopt;
     if (!length)
         return JS_EXCEPTION;
-    QByteArray::Base64Options options = *alphabet == "url" ? QByteArray::Base64UrlEncoding
-                                                           : QByteArray::Base64Encoding;
+    QByteArray encoded = encodeBase64(*bytes);
+    if (*alphabet == "url")
+        encoded.replace('+', '-').replace('/', '_');
     if (JS_ToBool(context, arguments.value(3)) != 1)
-        options |= QByteArray::OmitTrailingEquals;
-    const QByteArray encoded = bytes->toBase64(options);
+        encoded.truncate((4 * bytes->size() + 2) / 3);
     const qsizetype line = qsizetype(*length);
     if (line <= 0)
         return js::newUtf8(context, encoded);

@@ -7,6 +7,7 @@
 const {native, java, javaText, JavaBytes, JavaChars, hashOf, compare, call} = kit;
 const {Array, Math, Number, String} = kit.builtIns;
 const {fail, int} = java;
+const {copyBytes} = native;
 const chunkSize = 65536;
 const {refuse} = kit.calls;
 const checkRange = (length, offset, count) => {
@@ -89,11 +90,13 @@ const charsetName = (charset) => {
     const name = native.charsetName(String(charset));
     return name === null ? fail('java.io.UnsupportedEncodingException', String(charset)) : name;
 };
-const joinedBytes = (pieces) => {
-    const all = new JavaBytes(pieces.reduce((length, piece) => length + piece.length, 0));
+const noBytes = new JavaBytes(0);
+// Joins the first `size` bytes of the pieces.
+const joinedBytes = (pieces, size = pieces.reduce((sum, piece) => sum + piece.length, 0)) => {
+    const all = new JavaBytes(size);
     let at = 0;
     for (const piece of pieces) {
-        all.set(piece, at);
+        all.set(at + piece.length > size ? piece.subarray(0, size - at) : piece, at);
         at += piece.length;
     }
     return all;
@@ -296,6 +299,9 @@ class InputStream {
         checkRange(buffer.length, offset, wanted);
         if (wanted === 0)
             return this instanceof ByteArrayInputStream && this.available() === 0 ? -1 : 0;
+        return this.readInto_(buffer, offset, wanted);
+    }
+    readInto_(buffer, offset, wanted) {
         const piece = this.piece(wanted);
         if (piece === null)
             return -1;
@@ -355,6 +361,14 @@ class ByteArrayInputStream extends InputStream {
         this.#at += piece.length;
         return piece;
     }
+    readInto_(buffer, offset, wanted) {
+        const at = this.#at, count = Math.min(wanted, this.#bytes.length - at);
+        if (count <= 0)
+            return -1;
+        copyBytes(this.#bytes, at, buffer, offset, count);
+        this.#at = at + count;
+        return count;
+    }
     step() { return 1; }
     available() { return this.#bytes.length - this.#at; }
     mark(limit) { this.#mark = this.#at; }
@@ -392,7 +406,9 @@ class OutputStream {
         if (typeof first === 'number')
             return this.put(new JavaBytes([first]));
         checkRange(first.length, offset, length);
-        const bytes = java.bytes(first);
+        return this.putRange_(java.bytes(first), offset, length);
+    }
+    putRange_(bytes, offset, length) {
         return this.put(length === bytes.length ? bytes : bytes.subarray(offset, offset + length));
     }
     flush() {}
@@ -402,28 +418,41 @@ class ByteArrayOutputStream extends OutputStream {
     static construct = (capacity) => (checkSize(capacity, 0), new ByteArrayOutputStream());
     static signatures =
         {new: ' | int', toString: ' | CharSequence', writeBytes: 'byte[]', writeTo: 'object'};
-    #pieces = [];
+    #pieces = []; // All but the last are full.
+    #last = noBytes;
+    #free = 0; // The unused bytes at the end of #last.
     #size = 0;
     constructor() {
         super();
         this.put = this.#put; // A closure would keep the bytes until the next garbage collection.
     }
-    #put(bytes) {
-        this.#pieces.push(new JavaBytes(bytes));
-        this.#size += bytes.length;
+    #put(bytes) { this.putRange_(bytes, 0, bytes.length); }
+    putRange_(bytes, offset, length) {
+        const fitting = length < this.#free ? length : this.#free;
+        copyBytes(bytes, offset, this.#last, this.#last.length - this.#free, fitting);
+        const rest = length - fitting;
+        if (rest > 0) {
+            const piece = new JavaBytes(Math.max(rest, Math.min(this.#size, chunkSize)));
+            copyBytes(bytes, offset + fitting, piece, 0, rest);
+            this.#pieces.push(this.#last = piece);
+            this.#free += piece.length;
+        }
+        this.#free -= length;
+        this.#size += length;
     }
     #all() {
-        const all = joinedBytes(this.#pieces);
-        this.#pieces = [all];
-        return all;
+        this.#pieces = [this.#last = joinedBytes(this.#pieces, this.#size)];
+        this.#free = 0;
+        return this.#last;
     }
     size() { return this.#size; }
     reset() {
         this.#pieces = [];
-        this.#size = 0;
+        this.#last = noBytes;
+        this.#free = this.#size = 0;
     }
     writeBytes(bytes) { this.write(bytes); }
-    toByteArray() { return joinedBytes(this.#pieces); }
+    toByteArray() { return joinedBytes(this.#pieces, this.#size); }
     writeTo(out) { out.write(this.#all()); }
     toString(charset) { return native.textOfBytes(this.#all(), charsetName(charset)); }
 }

@@ -322,7 +322,9 @@ class JavaStringType {
         join: 'CharSequence Iterable! | CharSequence String?...',
         format: 'String any... | object any...',
     };
-    static construct = (...args) => newString(...charsetName(args));
+    static construct = (...args) =>
+        (args.length === 1 && typeof args[0] === 'string' ? javaString(args[0])
+                                                          : newString(...charsetName(args)));
     static isInstance = (value) => kindOfJava(value) === 'String';
     static valueOf(value, offset, count) {
         return value instanceof JavaChars ? textOfChars(rangeOf(value, offset, count))

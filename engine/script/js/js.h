@@ -10,6 +10,7 @@
 #include <QByteArray>
 #include <QString>
 
+#include <optional>
 #include <utility>
 
 #include <quickjs/quickjs.h>
@@ -66,8 +67,15 @@ private:
 /// message. In the script of a destination, it throws instead.
 JSValue newTextWithKeptBytes(JSContext *context, QByteArrayView text);
 
+/// Creates the string for a long `text` quickly. Returns nothing if it cannot, as for one that is
+/// not ASCII.
+std::optional<JSValue> newLongAscii(JSContext *context, QByteArrayView text);
+
 inline JSValue newUtf8(JSContext *context, QByteArrayView utf8)
 {
+    constexpr qsizetype longText = 2048;
+    if (const auto string = utf8.size() >= longText ? newLongAscii(context, utf8) : std::nullopt)
+        return *string;
     if (hasKeptBytes(utf8))
         return newTextWithKeptBytes(context, utf8);
     return JS_NewStringLen(context, utf8.data(), size_t(utf8.size()));

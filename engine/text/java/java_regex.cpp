@@ -126,6 +126,7 @@ Result<QString> JavaRegex::expand(const QString &replacement, const JavaRegexMat
 Result<QString> JavaRegex::replace(const QString &text, const QString &replacement,
                                    Replace scope) const
 {
+    const bool isLiteral = !replacement.contains(u'$') && !replacement.contains(u'\\');
     QString result;
     qsizetype copied = 0;
     for (auto found = match(text);; found = nextToReplace(*this, text, *found)) {
@@ -135,7 +136,10 @@ Result<QString> JavaRegex::replace(const QString &text, const QString &replaceme
             break;
         if (splitsCharacter(text, *found))
             continue;
-        ASSIGN_OR_RETURN(const QString expanded, expand(replacement, *found));
+        ASSIGN_OR_RETURN(const QString expanded,
+                         isLiteral ? Result<QString>(replacement) : expand(replacement, *found));
+        if (result.capacity() == 0)
+            result.reserve(text.size());
         Budget::charge(2 * (found->capturedStart() - copied + expanded.size()));
         result += QStringView(text).mid(copied, found->capturedStart() - copied);
         result += expanded;
@@ -145,7 +149,7 @@ Result<QString> JavaRegex::replace(const QString &text, const QString &replaceme
         if (scope == Replace::First)
             break;
     }
-    return result.append(QStringView(text).mid(copied));
+    return copied == 0 && result.isEmpty() ? text : result.append(QStringView(text).mid(copied));
 }
 
 Result<QStringList> JavaRegex::split(const QString &text, int limit) const

@@ -5,6 +5,8 @@
 #include "engine/text/java/regex_boundaries.h"
 #include "engine/text/java/regex_program.h"
 
+#include <boost/container/small_vector.hpp>
+
 #include <unordered_set>
 
 namespace millrace::regex {
@@ -475,8 +477,9 @@ private:
     const int m_size;
     const JavaRegex::Anchor m_anchor;
     const int m_previousEnd;
-    std::vector<int> m_slots;
-    std::vector<Entry> m_stack;
+    // Most patterns need no allocation, which would take longer than a short match.
+    boost::container::small_vector<int, 32> m_slots;
+    boost::container::small_vector<Entry, 16> m_stack;
     std::unordered_set<qint64> m_failures; // See Instruction::remembersFailures.
     qint64 m_backtracksLeft = 0;
     qint64 m_steps = 0; // Those that the Budget has not been told of.
