@@ -108,6 +108,9 @@ QByteArray exportFileOf(const PropertyTree &part)
 
 QStringList settingsWithoutSecret(const PropertyTree &channel)
 {
+    if (std::ranges::none_of(findSecrets(channel), &ChannelSecret::isMissing))
+        return {}; // Finding the titles takes far longer.
+
     QStringList titles;
     for (const DocumentField &field : documentFields(channel)) {
         if (field.secret.contains(secretPlaceholder))

@@ -113,7 +113,7 @@ ValidationContext ChannelCompiler::contextFor(const ChannelId &id) const
         const bool isRunning = state == ChannelState::Started || state == ChannelState::Starting;
         if (isRunning) // The deployed version holds the ports. The pointer keeps its channel alive.
             config = ChannelRepository::ConfigPtr(channel, &channel->config());
-        context.otherChannels.push_back({std::move(config), isRunning});
+        context.otherChannels.push_back({config, isRunning, analysesOf(config)});
     }
     return context;
 }
@@ -221,6 +221,22 @@ std::shared_ptr<AnalysisCache> ChannelCompiler::analysesOf(
     return m_analyses;
 }
 
+// A version never changes, so its address identifies it for as long as it exists.
+std::shared_ptr<AnalysisCache> ChannelCompiler::analysesOf(
+    const std::shared_ptr<const ChannelConfig> &version) const
+{
+    const auto isGone = [](const auto &entry) { return entry.second.version.expired(); };
+    const std::lock_guard lock(m_mutex);
+    if (const auto known = m_analyzedChannels.find(version.get());
+        known != m_analyzedChannels.end() && !isGone(*known))
+        return known->second.analyses;
+
+    std::erase_if(m_analyzedChannels, isGone);
+    const auto analyses = std::make_shared<AnalysisCache>();
+    m_analyzedChannels[version.get()] = {version, analyses};
+    return analyses;
+}
+
 QStringList ChannelCompiler::checkExports(const QByteArrayList &files) const
 {
     if (!m_workspace.settings().portabilityWarnings)
@@ -275,7 +291,7 @@ std::optional<ChannelProblem> ChannelCompiler::checkRedeploy(
     });
     for (const ChannelId &id : deployed) {
         if (auto other = m_repository.find(id))
-            context.otherChannels.push_back({std::move(other), true});
+            context.otherChannels.push_back({other, true, analysesOf(other)});
     }
     SharedMap map;
     const Output output = compile(config, savedCode(config.id), map, context);

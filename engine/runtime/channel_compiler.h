@@ -8,6 +8,7 @@
 #include "engine/workspace/shared_code.h"
 
 #include <mutex>
+#include <unordered_map>
 
 namespace millrace {
 
@@ -80,9 +81,17 @@ public:
                                 std::vector<CodeTemplateLibrary> libraries) const;
 
 private:
+    struct AnalyzedChannel
+    {
+        std::weak_ptr<const ChannelConfig> version;
+        std::shared_ptr<AnalysisCache> analyses;
+    };
+
     ChannelServices servicesFor(const ChannelConfig &config) const;
     std::shared_ptr<AnalysisCache> analysesOf(
         const std::vector<CodeTemplateLibrary> &libraries) const;
+    std::shared_ptr<AnalysisCache> analysesOf(
+        const std::shared_ptr<const ChannelConfig> &version) const;
     ValidationContext contextFor(const ChannelId &id) const;
     Output compile(const ChannelConfig &config, const WorkspaceCode &code,
                    SharedMap &globalChannelMap, const ValidationContext &context) const;
@@ -95,6 +104,7 @@ private:
     mutable std::mutex m_mutex; ///< Guards the following members.
     mutable QByteArrayList m_analyzedCode; ///< The templates for which m_analyses was created.
     mutable std::shared_ptr<AnalysisCache> m_analyses;
+    mutable std::unordered_map<const ChannelConfig *, AnalyzedChannel> m_analyzedChannels;
 };
 
 } // namespace millrace

@@ -22,6 +22,7 @@
 
 #include <functional>
 #include <map>
+#include <mutex>
 
 namespace millrace {
 
@@ -352,6 +353,60 @@ std::map<QString, QString> useNewestTemplates(std::vector<ExportedFile> &files, 
 
 } // namespace
 
+// An XML file with the lines of its elements.
+class ProjectFolder::ParsedFile
+{
+public:
+    explicit ParsedFile(const QByteArray &xml) : m_root(readXmlWithLines(xml))
+    {
+        if (m_root)
+            addDefinitions(*m_root);
+    }
+    Q_DISABLE_COPY_MOVE(ParsedFile)
+    ~ParsedFile() = default;
+
+    // Returns null if the file is malformed.
+    const PropertyTree *root() const { return m_root ? &*m_root : nullptr; }
+
+    // Like findDefinition(), without a search.
+    const PropertyTree *definition(const QByteArray &name, const QString &id) const
+    {
+        const auto found = m_definitions.find({name, id});
+        return found == m_definitions.end() ? nullptr : found->second;
+    }
+
+private:
+    void addDefinitions(const PropertyTree &tree)
+    {
+        if (tree.child("name"))
+            m_definitions.try_emplace({tree.name, tree.trimmed("id")}, &tree);
+        for (const PropertyTree &child : tree.children)
+            addDefinitions(child);
+    }
+
+    const Result<PropertyTree> m_root;
+    std::map<std::pair<QByteArray, QString>, const PropertyTree *> m_definitions;
+};
+
+// Parses a file when the first place in it is asked for. A server's backup is one file, in which
+// each of hundreds of channels may have warnings.
+class ProjectFolder::ParsedFiles
+{
+public:
+    const ParsedFile &get(const FoundItem &found, const QString &xmlPath)
+    {
+        const std::lock_guard lock(m_mutex);
+        return m_files.try_emplace(found.folder + xmlPath, found.files.value(xmlPath))
+            .first->second;
+    }
+
+private:
+    std::mutex m_mutex;
+    std::map<QString, ParsedFile> m_files; // By path.
+};
+
+ProjectFolder::ProjectFolder() : m_parsed(std::make_shared<ParsedFiles>()) {}
+
 bool ProjectFolder::isProject(const QString &folder)
 {
     return hasLayout(FolderTree(folder));
@@ -539,12 +594,11 @@ std::optional<FilePlace> ProjectFolder::placeOf(const ChannelId &channel,
     if (!found)
         return std::nullopt;
     const QString xmlPath = xmlFilesOf(*found).value(0);
-    const Result<PropertyTree> root = readXmlWithLines(found->files.value(xmlPath));
-    if (!root)
+    const ParsedFile &file = m_parsed->get(*found, xmlPath);
+    if (!file.root())
         return std::nullopt;
-    PropertyTree document = withScriptElements(*root);
-    if (const PropertyTree *definition = findDefinition(*root, "channel", channel))
-        document = *definition;
+    const PropertyTree *definition = file.definition("channel", channel);
+    PropertyTree document = definition ? *definition : withScriptElements(*file.root());
     // Locations have the numbers of steps, which Millrace's layout leaves out.
     if (withStepNumbers(found->item->document) == found->item->document)
         document = withStepNumbers(std::move(document));
@@ -581,12 +635,8 @@ std::optional<FilePlace> ProjectFolder::placeOfTemplate(const QString &id, int l
             || (!found.key.id.isEmpty() && found.key.id != id))
             continue;
         for (const QString &xmlPath : xmlFilesOf(found)) {
-            const QByteArray xml = found.files.value(xmlPath);
-            if (!xml.contains("<codeTemplate"))
-                continue;
-            const Result<PropertyTree> root = readXmlWithLines(xml);
-            if (const PropertyTree *code = root ? findDefinition(*root, "codeTemplate", id)
-                                                : nullptr) {
+            const ParsedFile &file = m_parsed->get(found, xmlPath);
+            if (const PropertyTree *code = file.definition("codeTemplate", id)) {
                 const PropertyTree *script = code->find("properties/code");
                 script = script ? script : code->child("code"); // Before version 3.3.
                 return placeOfElement(found, xmlPath, script ? *script : *code, script ? line : 0);

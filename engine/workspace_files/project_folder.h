@@ -4,6 +4,8 @@
 #include "engine/authoring/export_file.h"
 #include "engine/workspace_files/folder_layout.h"
 
+#include <memory>
+
 namespace millrace {
 
 struct ChannelTest;
@@ -38,6 +40,8 @@ struct ExportedFile
 class ProjectFolder
 {
 public:
+    ProjectFolder();
+
     /// Returns whether `folder` is the top of a project.
     static bool isProject(const QString &folder);
     /// Returns the canonical path of the nearest project at or above `start`, or an empty string.
@@ -91,6 +95,9 @@ public:
     Result<QString> saveTest(const ChannelId &channel, const ChannelTest &test);
 
 private:
+    class ParsedFile;
+    class ParsedFiles;
+
     void addExport(const QString &file, const QString &shownPath);
 
     QString m_root;
@@ -99,6 +106,7 @@ private:
     std::vector<Error> m_errors;
     QStringList m_omissions;
     PropertyTree m_settings;
+    std::shared_ptr<ParsedFiles> m_parsed; ///< Copies share it, because their files are the same.
 };
 
 } // namespace millrace

@@ -2,14 +2,17 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Measures what must not grow with the size of a site. Times are CPU seconds.
 
-    bench_large_site.py --millrace BIN [--baseline BIN] [--sizes A,B] [--keep DIR] store|channels|snapshot
+    bench_large_site.py --millrace BIN [--baseline BIN] [--sizes A,B] [--keep DIR] MEASUREMENT
 
 store     Commands and the window, at 100,000 and 1,000,000 messages with the same failures (7 GB).
           --keep leaves the workspaces in DIR and uses them again; bench_window can open them.
 channels  Start, idling, a redeployment and the memory in an outage, at 10, 100 and 500 channels.
+commands  validate, test, report, import and export, at 50 and 500 channels that route to each other.
+          Each has a test and two warnings. They are in one export, in a folder and in a workspace.
 snapshot  What a message costs PostgreSQL while a snapshot is open, as during pg_dump.
 
-The programs take turns at each size. Compare only within one run.
+The programs take turns at each size. Compare only within one run. The last columns say how many times
+each figure has grown from the first size to the last.
 """
 
 import argparse
@@ -19,11 +22,13 @@ import pathlib
 import re
 import resource
 import shlex
+import shutil
 import sqlite3
 import subprocess
 import sys
 import time
 import types
+import xml.etree.ElementTree as ET
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
@@ -61,6 +66,12 @@ COMMANDS = {
     "a field": "messages --all-channels --query PID-5.1=Sampleson",
     "a column": "messages --all-channels --query mrn=4000402",
 }
+TEMPLATE = """<codeTemplate version="4.5.2"><id>t{0}</id><name>ward{0}</name><contextSet><delegate>
+<contextType>SOURCE_FILTER_TRANSFORMER</contextType></delegate></contextSet>
+<properties class="com.mirth.connect.model.codetemplates.BasicCodeTemplateProperties">
+<type>FUNCTION</type><code>function ward{0}(message) {{
+    return message['PV1']['PV1.3']['PV1.3.1'].toString() + '-{0}';
+}}</code></properties></codeTemplate>"""
 
 
 def cost(work, *processes):
@@ -164,6 +175,63 @@ def channels(box, size):
     box.kill()
 
 
+def site_export(box, size):
+    """Writes a backup of channels in tens, each of which routes to the first of its ten."""
+    root = ET.Element("serverConfiguration", version="4.5.2")
+    members = ET.SubElement(root, "channels")
+    templates = ET.fromstring(
+        "<codeTemplateLibrary version='4.5.2'><id>site</id><name>Site</name>"
+        "<includeNewChannels>true</includeNewChannels><codeTemplates/></codeTemplateLibrary>"
+    )
+    ET.SubElement(root, "codeTemplateLibraries").append(templates)
+    for number in range(20):
+        templates.find("codeTemplates").append(ET.fromstring(TEMPLATE.format(number)))
+
+    text = (TESTS / "cases/adt_mllp_basic/channel.xml").read_text()
+    for number in range(size):
+        channel = ET.fromstring(text.replace("@OUT@", f"out/{number}"))
+        channel.find("id").text = f"00000000-0000-4000-8000-{number:012}"
+        channel.find("name").text = f"Feed {number}"
+        channel.find("sourceConnector//port").text = str(20000 + number)
+        channel.find("sourceConnector/transformer//script").text += (
+            f"\nif (msg.PID['PID.8'] == 'U') channelMap.put('ward', ward{number % 20}(msg));"
+            "\nif (msg.PV1['PV1.2'] == 'E')"
+            f" router.routeMessage('Feed {number // 10 * 10 if number % 10 else 1}', msg);"
+        )
+        members.append(channel)
+    file = box.folder / "site.xml"
+    file.write_bytes(ET.tostring(root))
+    return file
+
+
+def commands(box, size):
+    export, folder, report = site_export(box, size), box.folder / "files", box.folder / "site.html"
+
+    def run(*words):
+        return cost(lambda: box.run(*words, timeout=3000))
+
+    def run_on(files, *words):
+        command = [box.binary, *words, "--folder", files]
+        return cost(lambda: subprocess.run(command, capture_output=True, check=True))
+
+    yield "import", run("import", "--accept", "all", export)
+    yield "export", run("export", "--all")
+    yield "validate workspace", run("validate")
+    yield "link folder", run("folder", "--link", folder)
+
+    [message] = box.files([adt(b"1").decode()])
+    box.run("test", "--channel", "Feed 0", "--record", "Admission", "--input", message)
+    [tests] = folder.rglob("tests")
+    for channel in tests.parent.parent.iterdir():
+        if channel.is_dir() and channel != tests.parent:
+            shutil.copytree(tests, channel / "tests")
+
+    for name, files in ("export", export), ("folder", folder):
+        yield f"validate {name}", run_on(files, "validate")
+        yield f"test {name}", run_on(files, "test")
+        yield f"report {name}", run_on(files, "report", "--output", report)
+
+
 def snapshot(box, size):
     server = Server(box.folder)
     server.start()
@@ -200,7 +268,7 @@ def snapshot(box, size):
         yield f"ms at {sent - step // 2}", (server_seconds() - before) / step * 1000
 
 
-SIZES = {store: "100000,1000000", channels: "10,100,500", snapshot: "20000"}
+SIZES = {store: "100000,1000000", channels: "10,100,500", commands: "50,500", snapshot: "20000"}
 
 
 def main():
@@ -219,7 +287,8 @@ def main():
     driver.PATIENCE = 1200
     resource.setrlimit(resource.RLIMIT_NOFILE, resource.getrlimit(resource.RLIMIT_NOFILE)[1:] * 2)
     measure, columns = measurements[args.measurement], {}
-    for size in map(int, (args.sizes or SIZES[measure]).split(",")):
+    sizes = [int(size) for size in (args.sizes or SIZES[measure]).split(",")]
+    for size in sizes:
         for label, binary in ("baseline", args.baseline), ("millrace", args.millrace):
             if not binary:
                 continue
@@ -228,6 +297,13 @@ def main():
                     box.data = args.keep / f"{args.measurement}-{label}-{size}"
                     box.data.mkdir(mode=0o700, parents=True, exist_ok=True)
                 columns[f"{label} {size}"] = dict(measure(box, size))
+
+    for label in "baseline", "millrace":
+        first, last = (columns.get(f"{label} {size}") for size in (sizes[0], sizes[-1]))
+        if first is not last:
+            columns[f"{label} growth"] = {
+                row: last[row] / figure for row, figure in first.items() if figure and last.get(row)
+            }
 
     print(" " * 20, *(f"{title:>17}" for title in columns))
     for row in dict.fromkeys(name for column in columns.values() for name in column):

@@ -7,6 +7,7 @@ millrace_add_module(millrace_site COLD
         millrace_connectors
     SOURCES
         connector_address.cpp
+        long_routes.cpp
         map_layout.cpp
         map_svg.cpp
         site_map.cpp

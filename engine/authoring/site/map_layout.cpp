@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/authoring/site/map_layout.h"
 
+#include "engine/authoring/site/long_routes.h"
 #include "engine/base/renderer.h"
 
 #include <QFile>
@@ -29,13 +30,18 @@ QSizeF countsSize(const MapRoute &route)
     return {80 + std::min(name, 120.0), 32};
 }
 
-QByteArray dotSource(const SiteMap &map, MapUse use)
+bool isLargeMap(const SiteMap &map)
+{
+    return map.routes.size() > 300;
+}
+
+// `omitted` has indexes of routes.
+QByteArray dotSource(const SiteMap &map, MapUse use, const std::set<size_t> &omitted)
 {
     // Without the limits, hundreds of entangled channels take minutes.
-    const bool isLarge = map.routes.size() > 300;
     QString source = u"digraph { rankdir=LR; nodesep=0.25; ranksep=%1; %2\n"_s.arg(
         use == MapUse::Window ? u"0.6"_s : u"0.8"_s,
-        isLarge ? u"nslimit=1; mclimit=0.1;"_s : QString());
+        isLargeMap(map) ? u"nslimit=1; mclimit=0.1;"_s : QString());
     source += u"node [shape=box, fixedsize=true, label=\"\", height=%1];\n"_s.arg(nodeHeight
                                                                                   / pointsPerInch);
     source += u"edge [dir=none];\n"_s;
@@ -56,7 +62,10 @@ QByteArray dotSource(const SiteMap &map, MapUse use)
         pairs.emplace(route.from, route.to);
     const QString room = u"label=<<table fixedsize='true' width='%1' height='%2'>"
                          "<tr><td></td></tr></table>>"_s;
-    for (const MapRoute &route : map.routes) {
+    for (size_t at = 0; at < map.routes.size(); ++at) {
+        if (omitted.contains(at))
+            continue;
+        const MapRoute &route = map.routes[at];
         QStringList attributes;
         if (!pairs.contains({route.to, route.from})) // The way back would have to circle the boxes.
             attributes << u"tailport=e, headport=w"_s;
@@ -108,6 +117,17 @@ void readPositions(const QByteArray &plain, SiteMap &map)
     }
 }
 
+// Joins the boxes of a route without regard to those in between.
+void drawDirectly(MapRoute &route, const SiteMap &map)
+{
+    const QRectF &from = map.nodes[route.from].box;
+    const QRectF &to = map.nodes[route.to].box;
+    const QPointF start(from.right(), from.center().y());
+    const QPointF end(to.left(), to.center().y());
+    const QPointF bend(2 * mapMargin, 0);
+    route.curve = {start, start + bend, end - bend, end};
+}
+
 } // namespace
 
 Result<SiteMap> layOut(SiteMap map, MapUse use, const std::stop_token &stop)
@@ -117,15 +137,21 @@ Result<SiteMap> layOut(SiteMap map, MapUse use, const std::stop_token &stop)
         return Error{ErrorCode::NotFound,
                      u"the map needs the program dot; install the package graphviz"_s};
 
+    // Dot's time grows faster than the number of columns that routes cross. But only dot can make
+    // room for the window's counts.
+    const bool avoidsLongRoutes = use == MapUse::Report && isLargeMap(map);
+    const std::set<size_t> direct = avoidsLongRoutes ? tooLongRoutes(map) : std::set<size_t>();
     const Result<QByteArray> plain = runRenderer(
         {"/bin/sh", "-c", "ulimit -t 60; exec \"$0\" -Tplain", QFile::encodeName(dot)},
-        dotSource(map, use), stop);
+        dotSource(map, use, direct), stop);
     if (!plain) {
         return Error{stop.stop_requested() ? ErrorCode::Stopped : ErrorCode::Io,
                      u"%1 did not lay out the map: %2"_s.arg(dot, plain.error().message)};
     }
 
     readPositions(*plain, map);
+    for (const size_t index : direct)
+        drawDirectly(map.routes[index], map);
     const auto isPlaced = [](const MapNode &node) { return node.box.isValid(); };
     const auto isDrawn = [](const MapRoute &route) {
         return route.curve.size() >= 4 && route.curve.size() % 3 == 1;

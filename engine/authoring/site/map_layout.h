@@ -9,7 +9,8 @@
 namespace millrace::site {
 
 /// Returns `map` with the positions that Graphviz's dot gives it, in pixels for a font of 13. For
-/// the window, the arrows of destinations get room for their counts.
+/// the window, the arrows of destinations get room for their counts. In a report of hundreds
+/// of entangled channels, the long routes may pass behind other boxes.
 ///
 /// Blocks while dot runs in a child process, which gets no names or addresses. Fails with NotFound
 /// if dot is not installed, with Stopped, or with Io if it fails or has computed for a minute.

@@ -13,7 +13,8 @@
 namespace millrace {
 
 /// Remembers what has been found out about code templates, so that each is analyzed once, however
-/// many channels have it. Entries are never removed; the owner replaces the whole cache.
+/// many channels have it. Likewise for one version of a channel, which the checks of all others
+/// look at. Entries are never removed; the owner replaces the whole cache.
 ///
 /// Thread-safe. Two threads may analyze the same code at the same time.
 class AnalysisCache

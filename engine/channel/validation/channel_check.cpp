@@ -135,7 +135,7 @@ public:
             };
             for (const OtherChannel &other : m_around.otherChannels) {
                 if ((other.isRunning || other.config->enabled)
-                    && std::ranges::any_of(connectorResources(*other.config, m_connectors), isSame))
+                    && std::ranges::any_of(*resourcesOf(other), isSame))
                     m_report.add(diagnostic("shared-subscription"_code,
                                             {other.config->name, own.use.target}),
                                  own.location(), own.where());
@@ -146,6 +146,14 @@ public:
 private:
     enum class Clash { Possible, WhenBothAreDeployed, Now };
 
+    std::shared_ptr<const std::vector<ConnectorResource>> resourcesOf(
+        const OtherChannel &other) const
+    {
+        return other.analysis([this](const ChannelConfig &config) {
+            return connectorResources(config, m_connectors);
+        });
+    }
+
     bool listensAt(const OtherChannel &other, const ExternalResource &address) const
     {
         const auto isSame = [&address](const ConnectorResource &theirs) {
@@ -153,7 +161,7 @@ private:
                 && isSameAddress(address, theirs.use);
         };
         return (other.isRunning || (other.config->enabled && m_config.enabled))
-            && std::ranges::any_of(connectorResources(*other.config, m_connectors), isSame);
+            && std::ranges::any_of(*resourcesOf(other), isSame);
     }
 
     Clash certainty(const OtherChannel &other) const

@@ -6,6 +6,7 @@
 /// otherwise. They can be called from any thread and may access the file system.
 
 #include "engine/channel/channel_builder.h"
+#include "engine/channel/validation/analysis_cache.h"
 #include "engine/model/workspace/pruner_settings.h"
 
 #include <memory>
@@ -18,6 +19,15 @@ struct OtherChannel
 {
     std::shared_ptr<const ChannelConfig> config; ///< As deployed if running, else as saved.
     bool isRunning = false; ///< Whether its source accepts messages.
+    std::shared_ptr<AnalysisCache> analyses = {}; ///< Of `config` alone. It may be null.
+
+    /// Returns `analyze(*config)`, which is remembered like the result of AnalysisCache::get().
+    template<typename Analyze>
+    auto analysis(Analyze analyze) const
+    {
+        return AnalysisCache::get(analyses, {},
+                                  [&](const QByteArray &) { return analyze(*config); });
+    }
 };
 
 /// The workspace against which a channel is validated.

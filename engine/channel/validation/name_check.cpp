@@ -500,10 +500,13 @@ private:
         if (m_services.configurationMap.current()->contains(name))
             return true;
         const QByteArray text = name.toUtf8();
-        return std::any_of(m_around.otherChannels.begin(), m_around.otherChannels.end(),
-                           [&](const OtherChannel &neighbor) {
-                               return maySupplyVariable(neighbor.config->document, text);
-                           });
+        const auto wordsOf = [](const ChannelConfig &config) {
+            return SuppliedWords(config.document);
+        };
+        return std::ranges::any_of(m_around.otherChannels, [&](const OtherChannel &neighbor) {
+            return !neighbor.analysis(wordsOf)->rulesOut(text)
+                && maySupplyVariable(neighbor.config->document, text);
+        });
     }
 
     ChannelProblem &warn(const UseSite &site, const Diagnostic &found)

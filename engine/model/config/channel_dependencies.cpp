@@ -148,17 +148,14 @@ QString describeDependencyCycle(const ChannelConfig &config,
 {
     ChannelDependencies all;
     all.add(config);
-    std::map<ChannelId, QString> names{{config.id, config.name}};
     for (const auto &other : others) {
-        if (other->id == config.id)
-            continue;
-        all.add(*other);
-        names.emplace(other->id, other->name);
+        if (other->id != config.id)
+            all.add(*other);
     }
     QStringList circle;
     for (const ChannelId &id : all.cycle()) {
-        const auto name = names.find(id);
-        circle << (name == names.end() ? id : name->second);
+        const auto other = std::ranges::find(others, id, &ChannelConfig::id);
+        circle << (id == config.id ? config.name : other == others.end() ? id : (*other)->name);
     }
     return circle.join(u" \u2192 "_s);
 }

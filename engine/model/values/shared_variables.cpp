@@ -19,26 +19,63 @@ void collectDocumentTexts(const PropertyTree &tree, std::set<QByteArray> &texts)
         collectDocumentTexts(child, texts);
 }
 
+bool isVariableNameByte(char byte)
+{
+    return QChar::isLetterOrNumber(char32_t(uchar(byte))) || byte == '_';
+}
+
+QByteArrayView leadingVariableWord(QByteArrayView text)
+{
+    return text.first(std::ranges::find_if_not(text, isVariableNameByte) - text.begin());
+}
+
+// Returns whether a name that follows `before` is being read.
+bool startsVariableRead(QByteArrayView before)
+{
+    constexpr std::array reads{"${", "$!{", "$('", "$(\"", "$cfg('", "$cfg(\""};
+    return std::ranges::any_of(reads, [&](const char *read) { return before.endsWith(read); });
+}
+
 } // namespace
 
 bool maySupplyVariable(const PropertyTree &document, const QByteArray &name)
 {
-    constexpr std::array reads{"${", "$!{", "$('", "$(\"", "$cfg('", "$cfg(\""};
     const QByteArray &text = document.text;
     const auto isInName = [&text](qsizetype at) {
-        return at >= 0 && at < text.size()
-            && (QChar::isLetterOrNumber(char32_t(uchar(text[at]))) || text[at] == '_');
+        return at >= 0 && at < text.size() && isVariableNameByte(text[at]);
     };
     for (qsizetype at = text.indexOf(name); at >= 0; at = text.indexOf(name, at + 1)) {
         if (isInName(at - 1) || isInName(at + name.size())) // "localhost" does not set `host`.
             continue;
-        const QByteArrayView before = QByteArrayView(text).first(at);
-        if (std::ranges::none_of(reads, [&](const char *read) { return before.endsWith(read); }))
+        if (!startsVariableRead(QByteArrayView(text).first(at)))
             return true;
     }
     return std::ranges::any_of(document.children, [&](const PropertyTree &child) {
         return maySupplyVariable(child, name);
     });
+}
+
+SuppliedWords::SuppliedWords(const PropertyTree &document)
+{
+    std::set<QByteArray> texts;
+    collectDocumentTexts(document, texts);
+    std::set<size_t> hashes;
+    for (const QByteArrayView text : texts) {
+        for (qsizetype at = 0; at < text.size(); ++at) {
+            const QByteArrayView word = leadingVariableWord(text.sliced(at));
+            if (!word.isEmpty() && !startsVariableRead(text.first(at)))
+                hashes.insert(qHash(word));
+            at += word.size();
+        }
+    }
+    m_hashes.assign(hashes.begin(), hashes.end());
+}
+
+// A name such as "lab.host" can only stand where its first word does.
+bool SuppliedWords::rulesOut(QByteArrayView name) const
+{
+    const QByteArrayView word = leadingVariableWord(name);
+    return !word.isEmpty() && !std::ranges::binary_search(m_hashes, qHash(word));
 }
 
 void addVariablesRead(const QByteArray &text, std::set<QByteArray> &names)

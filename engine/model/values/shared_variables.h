@@ -15,6 +15,19 @@ namespace millrace {
 /// both have `${labHost}` do not supply it to each other.
 bool maySupplyVariable(const PropertyTree &document, const QByteArray &name);
 
+/// The words that a document has other than in a read, for asking about many names.
+class SuppliedWords
+{
+public:
+    explicit SuppliedWords(const PropertyTree &document);
+
+    /// Returns true only if maySupplyVariable() is false for the document and `name`.
+    bool rulesOut(QByteArrayView name) const;
+
+private:
+    std::vector<size_t> m_hashes; ///< Sorted.
+};
+
 /// Adds the names that `text` may read, as in `${name}`, `$name` and `$('name')`.
 void addVariablesRead(const QByteArray &text, std::set<QByteArray> &names);
 /// Likewise for all texts of a document.

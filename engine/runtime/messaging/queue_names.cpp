@@ -5,6 +5,8 @@
 #include "engine/channel/channel_builder.h"
 #include "engine/model/settings/property_values.h"
 
+#include <QSet>
+
 namespace millrace {
 
 namespace {
@@ -35,10 +37,14 @@ std::vector<QueueUse> queueUsesOf(const ChannelConfig &config)
 // Returns the queue that `use` was probably meant to name, or an empty string.
 QString queueMeantBy(const QueueUse &use, const std::vector<QueueUse> &all)
 {
-    QStringList atThisEnd;
+    QSet<QString> atThisEnd;
     QStringList atOtherEnd;
-    for (const QueueUse &each : all)
-        (each.connector->mode == use.connector->mode ? atThisEnd : atOtherEnd) << each.queue;
+    for (const QueueUse &each : all) {
+        if (each.connector->mode == use.connector->mode)
+            atThisEnd << each.queue;
+        else
+            atOtherEnd << each.queue;
+    }
     if (atOtherEnd.contains(use.queue))
         return {};
     atOtherEnd.removeIf([&](const QString &queue) { return atThisEnd.contains(queue); });
@@ -57,7 +63,7 @@ std::vector<ChannelProblem> checkQueueNames(const ChannelConfig &config,
     // A channel that sends to its own source's queue would loop, so its uses suggest nothing.
     std::vector<QueueUse> others;
     for (const OtherChannel &other : context.otherChannels)
-        std::ranges::copy(queueUsesOf(*other.config), std::back_inserter(others));
+        std::ranges::copy(*other.analysis(queueUsesOf), std::back_inserter(others));
 
     std::vector<ChannelProblem> problems;
     for (const QueueUse &use : own) {

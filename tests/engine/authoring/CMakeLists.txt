@@ -3,4 +3,5 @@ millrace_add_module_tests(authoring_tests
     DEPENDS
         millrace_authoring
         millrace_channel
+        millrace_site
 )

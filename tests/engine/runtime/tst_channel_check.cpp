@@ -143,6 +143,7 @@ private Q_SLOTS:
     void findsAllAtOnce();
     void aRunningChannelKeepsItsPort();
     void channelsMayTakeTurnsOnAPort();
+    void seesTheLatestVersionsOfOthers();
     void findsNamesAndCircles();
     void triesDestinationsWhenAsked();
     void goldenChannelsRaiseNoFalseAlarm();
@@ -758,6 +759,28 @@ void TestChannelCheck::channelsMayTakeTurnsOnAPort()
     other.document.set("exportData/metadata/enabled", "false");
     QVERIFY(save(*authoring::readChannel(other.document)).ok());
     QCOMPARE(found(channel([](PropertyTree &) {})), QByteArrayList());
+}
+
+// What a check has found out about another channel must not outlive that version.
+void TestChannelCheck::seesTheLatestVersionsOfOthers()
+{
+    const ChannelConfig config = channel(setting("deployScript", "logger.info($('lab.host'));"));
+    PropertyTree other = twin().document;
+    const auto codesWith = [&](const char *path, const QByteArray &value) {
+        other.set(path, value);
+        QByteArrayList codes;
+        if (!save(*authoring::readChannel(other)))
+            return codes << "not saved";
+        for (const ChannelProblem &problem : check(config))
+            codes << problem.diagnostic.code.split('/').front();
+        return codes;
+    };
+    QCOMPARE(codesWith("deployScript", "$('lab.host'); $g('lab', 1);"),
+             QByteArrayList({"shared-port", "undefined-map-variable"}));
+    QCOMPARE(codesWith("deployScript", "$g('lab.host', 1);"), QByteArrayList{"shared-port"});
+    QCOMPARE(codesWith("sourceConnector/properties/listenerConnectorProperties/port",
+                       QByteArray::number(freePort())),
+             QByteArrayList());
 }
 
 void TestChannelCheck::findsNamesAndCircles()
