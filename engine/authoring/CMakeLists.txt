@@ -33,6 +33,7 @@ millrace_add_module(millrace_authoring
         content/attachment_file.cpp
         content/common_subsequence.cpp
         content/content_alignment.cpp
+        content/content_pieces.cpp
         content/content_structure.cpp
         content/dicom_view.cpp
         content/field_comparison.cpp

@@ -160,11 +160,6 @@ Result<std::optional<ChannelCode>> PreviewRunner::currentCode(
         ChannelCode{version->channel, version->code.libraries, version->code.globalScripts});
 }
 
-bool PreviewRunner::hasDeployedChannels() const
-{
-    return !m_deployer.activeIds().empty();
-}
-
 PreviewResult PreviewRunner::run(const PreviewRequest &request, std::stop_token stop,
                                  ScriptDebugger *debugger) const
 {

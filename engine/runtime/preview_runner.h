@@ -40,8 +40,6 @@ public:
     /// nothing. Fails if the record of the deployment cannot be read.
     Result<std::optional<ChannelCode>> currentCode(const ChannelId &id,
                                                    const std::optional<ChannelCode> &pulled) const;
-    /// Returns whether this process runs any channel.
-    bool hasDeployedChannels() const;
 
 private:
     /// `depth` counts the previews that have routed a message to this one.

@@ -334,9 +334,7 @@ Result<HistoryCheckReport> LocalTestService::runHistoryCheck(const HistoryCheckR
     return checkAgainstHistory(
         complete, ids, *reader, m_open, control.stop,
         [&](qint64 done) { control.report(done, qint64(ids.size())); },
-        baseline ? &*baseline : nullptr,
-        m_previews.hasDeployedChannels() ? CheckMemory::SharedWithChannels
-                                         : CheckMemory::Unlimited);
+        baseline ? &*baseline : nullptr);
 }
 
 } // namespace millrace

@@ -176,19 +176,6 @@ bool isMalformedValue(const QString &field, const QString &value)
         || (date.hasMatch() && !QDate::fromString(date.captured(1), Qt::ISODate).isValid());
 }
 
-EffectKind kindOfContentChange(const TestDifference &difference)
-{
-    const QString was = difference.expected.value_or(QString());
-    const QString is = difference.actual.value_or(QString());
-    if (effectField(difference).isEmpty() || difference.field.endsWith(u')'))
-        return EffectKind::ContentChanges;
-    if (is.isEmpty())
-        return was.isEmpty() ? EffectKind::ContentChanges : EffectKind::BecomesEmpty;
-    const bool wasValid = was.isEmpty() || !isMalformedValue(difference.field, was);
-    return wasValid && isMalformedValue(difference.field, is) ? EffectKind::BecomesInvalid
-                                                              : EffectKind::ContentChanges;
-}
-
 // A replay starts from the stored text, so it cannot show what other bytes would become.
 bool isDecodedDifferently(const VersionResult &before, const VersionResult &after)
 {
@@ -299,6 +286,19 @@ std::set<MetaDataId> destinationsNoLongerWriting(const RunNotes &before, const R
 }
 
 } // namespace
+
+MessageEffect::Kind kindOfContentChange(const TestDifference &difference)
+{
+    const QString was = difference.expected.value_or(QString());
+    const QString is = difference.actual.value_or(QString());
+    if (effectField(difference).isEmpty() || difference.field.endsWith(u')'))
+        return EffectKind::ContentChanges;
+    if (is.isEmpty())
+        return was.isEmpty() ? EffectKind::ContentChanges : EffectKind::BecomesEmpty;
+    const bool wasValid = was.isEmpty() || !isMalformedValue(difference.field, was);
+    return wasValid && isMalformedValue(difference.field, is) ? EffectKind::BecomesInvalid
+                                                              : EffectKind::ContentChanges;
+}
 
 std::set<MetaDataId> failingConnectorsOf(const Message &message)
 {

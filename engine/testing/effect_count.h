@@ -9,6 +9,9 @@
 
 namespace millrace {
 
+/// Returns what it means for a receiver that a value of its content differs.
+MessageEffect::Kind kindOfContentChange(const TestDifference &difference);
+
 /// What two runs of a message can show, since a blocked call or a missing reply has effects too.
 struct RunEvidence
 {

@@ -20,6 +20,15 @@ namespace millrace {
 
 namespace {
 
+constexpr qsizetype longestExample = 10'000;
+
+// A value can be a whole document. Once it has been judged, only its start is needed.
+void shortenValues(std::vector<TestDifference> &differences)
+{
+    for (TestDifference &difference : differences)
+        difference = shortened(std::move(difference), longestExample);
+}
+
 bool isFailedDeployment(const TestDifference &difference)
 {
     return difference.part == u"deploy/error" && !difference.isIgnored;
@@ -171,6 +180,12 @@ std::pair<QString, QString> withoutRandomWords(const TestDifference &difference,
         return {*difference.expected, *difference.actual};
     return {before.at(key).mask(*difference.expected, after.at(key)),
             after.at(key).mask(*difference.actual, before.at(key))};
+}
+
+// Keeps a value that becomes invalid from being counted among those that merely change.
+QString classOfChange(const TestDifference &difference)
+{
+    return QString::number(int(kindOfContentChange(difference)));
 }
 
 bool affects(const std::vector<TestDifference> &differences, MetaDataId destination)
@@ -487,18 +502,26 @@ HistoryAggregator::Differences HistoryAggregator::compareWithStored(
         alignWithStored(*was, is);
     }
 
+    const auto differsByTime = isImported ? differsByRunInAnyZone : differsByRun;
+    const auto isOfRun = [&](const TestDifference &difference) {
+        if (!difference.expected || !difference.actual)
+            return false;
+        const auto [was, is] = withoutRandomWords(difference, original.messageId, m_randomBefore,
+                                                  m_randomBefore);
+        return differsByTime(was, stored.span, is, run.span);
+    };
+    const auto classOf = [&](const TestDifference &difference) -> QString {
+        if (isOfRun(difference))
+            return {};
+        return classOfChange(difference) + (isImported ? explainDifference(difference) : QString());
+    };
     const ResultScope scope{{u"channelMap"_s}, ResultScope::Settings::All};
     differences.list = compareResults(resultsOf(original, channel, scope),
-                                      resultsOf(rerun, channel, scope), channel, m_rules);
+                                      resultsOf(rerun, channel, scope), channel, m_rules, classOf);
     removeConsequences(differences.list);
 
-    const auto differsByTime = isImported ? differsByRunInAnyZone : differsByRun;
     for (TestDifference &difference : differences.list) {
-        if (!difference.isIgnored && difference.expected && difference.actual) {
-            const auto [was, is] = withoutRandomWords(difference, original.messageId,
-                                                      m_randomBefore, m_randomBefore);
-            difference.isIgnored = differsByTime(was, stored.span, is, run.span);
-        }
+        difference.isIgnored = difference.isIgnored || isOfRun(difference);
         if (!isImported || difference.isIgnored)
             continue;
         if (const QString explanation = explainDifference(difference); !explanation.isEmpty()) {
@@ -506,6 +529,7 @@ HistoryAggregator::Differences HistoryAggregator::compareWithStored(
             difference.isIgnored = differences.isPartial = true;
         }
     }
+    shortenValues(differences.list);
     return differences;
 }
 
@@ -524,9 +548,20 @@ std::vector<TestDifference> HistoryAggregator::compareRuns(MessageId messageId,
         }
     }
 
+    const std::optional<Content> &raw = before.message.connectorMessages.front().raw;
+    const auto isOfRun = [&](const TestDifference &difference) {
+        if (!difference.expected || !difference.actual)
+            return false;
+        const auto [was, is] = withoutRandomWords(difference, messageId, m_randomBefore,
+                                                  m_randomAfter);
+        return differsByRun(was, before.span, is, after.span)
+            && !losesGivenUuid(difference, m_formerCode, raw ? raw->data : QByteArray());
+    };
     std::vector<TestDifference> differences = compareResults(
         resultsOfRun(former, m_baseline->code.channel), resultsOfRun(edited, m_channel), m_channel,
-        m_rules);
+        m_rules, [&](const TestDifference &difference) {
+            return isOfRun(difference) ? QString() : classOfChange(difference);
+        });
 
     // The sender sees its reply change, whether or not that follows from another status.
     const auto isOfReply = [](const TestDifference &each) {
@@ -538,15 +573,9 @@ std::vector<TestDifference> HistoryAggregator::compareRuns(MessageId messageId,
     removeConsequences(differences);
     std::ranges::move(ofReply, std::back_inserter(differences));
 
-    const std::optional<Content> &raw = before.message.connectorMessages.front().raw;
-    for (TestDifference &difference : differences) {
-        if (difference.isIgnored || !difference.expected || !difference.actual)
-            continue;
-        const auto [was, is] = withoutRandomWords(difference, messageId, m_randomBefore,
-                                                  m_randomAfter);
-        difference.isIgnored = differsByRun(was, before.span, is, after.span)
-            && !losesGivenUuid(difference, m_formerCode, raw ? raw->data : QByteArray());
-    }
+    for (TestDifference &difference : differences)
+        difference.isIgnored = difference.isIgnored || isOfRun(difference);
+    shortenValues(differences);
     return differences;
 }
 
@@ -699,7 +728,6 @@ void HistoryAggregator::addRefused(MessageId messageId, const QString &error)
 
 void HistoryAggregator::count(MessageId messageId, const Differences &differences)
 {
-    constexpr qsizetype longestExample = 10'000;
     constexpr size_t maxGroups = 1000; // The names of JSON members can be data.
     ++m_report.checked;
     m_report.changed += differences.isEqual() ? 0 : 1;
@@ -723,8 +751,13 @@ void HistoryAggregator::count(MessageId messageId, const Differences &difference
         if (!found.parts.contains(difference.part) && size_t(found.parts.size()) < maxGroups)
             found.parts += difference.part;
 
-        if (std::exchange(group.lastMessage, messageId) == messageId)
+        if (std::exchange(group.lastMessage, messageId) == messageId) {
+            for (auto &[id, example] : found.examples) {
+                if (id == messageId && example.part == difference.part)
+                    example.count += difference.count;
+            }
             continue;
+        }
         ++found.count;
         if (found.examples.size() < HistoryDifference::maxExamples)
             found.examples.push_back({messageId, shortened(difference, longestExample)});

@@ -2,6 +2,7 @@
 #include "engine/testing/history_check.h"
 
 #include "engine/base/check.h"
+#include "engine/base/large_blocks.h"
 #include "engine/base/side_thread.h"
 #include "engine/channel/preview/channel_preview.h"
 #include "engine/model/message/imported_message.h"
@@ -41,7 +42,41 @@ struct Rerun
     ChannelRun after = {};
     ChannelRun before = {}; // In the Baseline.
     bool isLate = false; // If so, it has not run, because the time was up.
+
+    // Returns whether saving memory matters more than saving time.
+    bool isLarge() const { return input.content.size() > HistoryCheckRequest::affordableSize; }
 };
+
+// Most stages and versions of a message have the same content, so one copy of each will do.
+void shareEqualContents(Rerun &rerun)
+{
+    QByteArrayList known{rerun.input.content};
+    const auto share = [&known](Message &message) {
+        for (ConnectorMessage &row : message.connectorMessages) {
+            for (std::optional<Content> *content :
+                 {&row.raw, &row.processedRaw, &row.transformed, &row.encoded, &row.sent}) {
+                if (!*content)
+                    continue;
+                if (const qsizetype at = known.indexOf((*content)->data); at >= 0)
+                    (*content)->data = known.at(at);
+                else
+                    known += (*content)->data;
+            }
+        }
+    };
+    share(rerun.stored.message);
+    std::ranges::for_each(rerun.after.output.messages, share);
+    std::ranges::for_each(rerun.before.output.messages, share);
+}
+
+// What one run has freed would otherwise stay with its threads while the next one allocates anew.
+void releaseSpareMemory(Rerun &rerun)
+{
+    if (!rerun.isLarge())
+        return;
+    shareEqualContents(rerun);
+    returnFreeMemory();
+}
 
 // Returns whether nothing is missing from the results, apart from those of queued messages.
 bool isFinished(Message &stored)
@@ -68,19 +103,6 @@ void keepChosenDestinations(const Message &stored, RawMessage &input)
         input.destinationIds = chosen;
 }
 
-// Comparing two results takes about 800 bytes for each value, even an empty one, so a long report
-// costs far more than a document of the same size in one field.
-bool takesTooMuchMemory(const QByteArray &input)
-{
-    constexpr qsizetype maxBytes = 16'000'000;
-    constexpr qsizetype maxValues = 250'000;
-    const auto isSeparator = [](char byte) {
-        return std::string_view("|^~&*:;,<'\t\r\n").find(byte) != std::string_view::npos;
-    };
-    return input.size() > HistoryCheckRequest::affordableSize
-        && (input.size() > maxBytes || std::ranges::count_if(input, isSeparator) > maxValues);
-}
-
 PreviewSetup setupOfReplay(PreviewSetup setup)
 {
     setup.replies.clear();
@@ -105,8 +127,6 @@ public:
     // Leaves out the messages that are too large, and those that would begin after `time`. The
     // newest ones always run, since they say most about the next ones.
     void limitCost(std::chrono::milliseconds time) { m_allowedTime = time; }
-
-    void setMemory(CheckMemory memory) { m_memory = memory; }
 
     // The tasks refer to this object.
     ~HistoryCheck()
@@ -148,10 +168,12 @@ public:
         constexpr size_t batchesAhead = 3;
         for (auto next = ids.begin(); next != ids.end() && !m_stop.stop_requested();) {
             ASSIGN_OR_RETURN(std::vector<Rerun> batch, read(next, ids.end()));
+            const size_t maxRunning = std::ranges::any_of(batch, &Rerun::isLarge) ? 1
+                                                                                  : batchesAhead;
             if (auto started = start(std::move(batch), [this](auto &reruns) { process(reruns); });
                 !started)
                 return started.error();
-            if (m_running.size() >= batchesAhead)
+            while (m_running.size() >= maxRunning)
                 finishOldest();
         }
         while (!m_running.empty())
@@ -212,15 +234,9 @@ private:
             // Attachments may have made it larger than its stored size.
             const bool isTooLarge = input && m_allowedTime
                 && input->content.size() > HistoryCheckRequest::affordableSize;
-            const bool endangersChannels = input && !isTooLarge
-                && m_memory == CheckMemory::SharedWithChannels
-                && takesTooMuchMemory(input->content);
-            if (isTooLarge || endangersChannels) {
+            if (isTooLarge) {
                 bytes += input->content.size();
-                m_observer.addUnchecked(id, UncheckedReason::TooLarge,
-                                        endangersChannels
-                                            ? u"The deployed channels could run out of memory"_s
-                                            : QString());
+                m_observer.addUnchecked(id, UncheckedReason::TooLarge, {});
                 ++m_done;
                 continue;
             }
@@ -286,7 +302,9 @@ private:
             if (rerun.isLate)
                 continue;
 
+            releaseSpareMemory(rerun);
             rerun.after = m_after->replay(rerun.stored.message, rerun.input, omitted);
+            releaseSpareMemory(rerun);
             if (!m_before)
                 continue;
 
@@ -296,6 +314,7 @@ private:
                     && row.status != MessageStatus::Sent;
             });
             rerun.before = m_before->replay(replies, rerun.variant.value_or(rerun.input), omitted);
+            releaseSpareMemory(rerun);
         }
     }
 
@@ -385,7 +404,6 @@ private:
     qint64 m_done = 0;
     std::vector<MessageId> m_ran;
     std::optional<std::chrono::milliseconds> m_allowedTime;
-    CheckMemory m_memory = CheckMemory::Unlimited;
     // The next two are set before the first message goes to m_thread.
     QDeadlineTimer m_deadline{QDeadlineTimer::Forever};
     std::set<MessageId> m_newest;
@@ -512,7 +530,7 @@ Result<HistoryCheckReport> checkAgainstHistory(const HistoryCheckRequest &reques
                                                MessageReader &reader, const OpenPreview &open,
                                                const std::stop_token &stop,
                                                const std::function<void(qint64)> &progress,
-                                               const Baseline *baseline, CheckMemory memory)
+                                               const Baseline *baseline)
 {
     PreviewSetup setup = request.setup;
     std::vector<ChannelEdit> edits;
@@ -531,7 +549,6 @@ Result<HistoryCheckReport> checkAgainstHistory(const HistoryCheckRequest &reques
                                  HistoryAggregator::Version::Unedited);
         const std::function<void(qint64)> noProgress = [&progress](qint64) { progress(0); };
         HistoryCheck recorder(setup, std::nullopt, reader, unused, stop, noProgress);
-        recorder.setMemory(memory);
         RETURN_IF_ERROR(recorder.run(ids, open));
         recording = setup.calls = recorder.recording();
         setup.recorded = {};
@@ -546,7 +563,6 @@ Result<HistoryCheckReport> checkAgainstHistory(const HistoryCheckRequest &reques
                                                : HistoryAggregator::Version::Edited);
     HistoryAggregator secondAggregator = aggregator;
     HistoryCheck check(setup, before, reader, aggregator, stop, progress);
-    check.setMemory(memory);
     const bool isLimited = request.extent == HistoryCheckRequest::Extent::Affordable;
     std::vector<MessageId> chosen = ids;
     if (isLimited) {
@@ -564,9 +580,7 @@ Result<HistoryCheckReport> checkAgainstHistory(const HistoryCheckRequest &reques
         const std::function<void(qint64)> atEnd = [&](qint64) { progress(std::ssize(ids)); };
         const RunVersions run = [&](const auto &version, const auto &former, const auto &some,
                                     auto &observer) {
-            HistoryCheck again(version, former, reader, observer, stop, atEnd);
-            again.setMemory(memory);
-            return again.run(some, open);
+            return HistoryCheck(version, former, reader, observer, stop, atEnd).run(some, open);
         };
 
         // Telling random values from changed ones takes three more passes.

@@ -6,10 +6,6 @@
 
 namespace millrace {
 
-/// Whether a check shares its process with deployed channels. If so, it leaves out the messages
-/// that would take so much memory that the system might end the process.
-enum class CheckMemory { Unlimited, SharedWithChannels };
-
 /// Runs the stored messages `ids`, in this order, through a preview and compares
 /// the results with the stored ones. See TestService::checkHistory().
 ///
@@ -24,8 +20,7 @@ Result<HistoryCheckReport> checkAgainstHistory(const HistoryCheckRequest &reques
                                                MessageReader &reader, const OpenPreview &open,
                                                const std::stop_token &stop,
                                                const std::function<void(qint64)> &progress,
-                                               const Baseline *baseline,
-                                               CheckMemory memory = CheckMemory::Unlimited);
+                                               const Baseline *baseline);
 
 /// Changes the input of a stored message, for a second run through the same channel.
 using InputVariant = std::function<void(MessageId, RawMessage &)>;

@@ -2,6 +2,7 @@
 #include "engine/testing/message_results.h"
 
 #include "engine/authoring/connector_types.h"
+#include "engine/authoring/content/content_pieces.h"
 #include "engine/authoring/content/field_comparison.h"
 #include "engine/authoring/documents.h"
 #include "engine/channel/attachment/attachment_tokens.h"
@@ -11,6 +12,8 @@
 
 #include <QJsonArray>
 #include <QJsonDocument>
+
+#include <deque>
 
 namespace millrace {
 
@@ -146,7 +149,10 @@ private:
             return add(u"sent"_s, m_message.sent->data);
 
         const PropertyTree *payload = payloadKey.isEmpty() ? nullptr : sent->find(payloadKey);
-        if (payload)
+        // If the payload is the Encoded content, one copy of it is enough.
+        if (payload && m_message.encoded && payload->text == m_message.encoded->data)
+            add(u"sent"_s, m_message.encoded->data);
+        else if (payload)
             add(u"sent"_s, payload->text);
         addSettings(u"settings"_s, *sent, &config.properties, payload);
     }
@@ -203,24 +209,74 @@ struct PartName
     QString kind;
 };
 
-// Most destinations pass a message on as it is, so the same contents come up several times.
-class ContentComparer
+// The differences of one part; see compareResults().
+class PartDifferences
 {
 public:
-    const std::vector<authoring::ContentDifference> &compare(const QByteArray &before,
-                                                             const QByteArray &after,
-                                                             const TextFormat &format)
+    explicit PartDifferences(const DifferenceClass &classOf) : m_classOf(classOf) {}
+
+    void add(TestDifference difference)
     {
-        const auto [entry, isNew] = m_results.try_emplace({before, after, format.dataType.name});
-        // The delimiters of records are a setting of each connector.
-        if (isNew || format.kind == TextKind::Records)
-            entry->second = authoring::compareContents(before, after, format);
-        return entry->second;
+        constexpr size_t alwaysDescribed = 500;
+        if (!m_classOf || list.size() < alwaysDescribed)
+            return list.push_back(std::move(difference));
+
+        // The names of JSON members can be data. "(order)" and the like must stay apart.
+        constexpr size_t maxKinds = 1000;
+        Kind kind{effectField(difference), m_classOf(difference), difference.isIgnored,
+                  difference.expected.has_value(), difference.actual.has_value()};
+        if (m_counters.size() >= maxKinds && !m_counters.contains(kind)) {
+            QString &field = std::get<0>(kind);
+            field = field.endsWith(u')') ? field.mid(field.lastIndexOf(u'(')) : QString();
+        }
+
+        const auto [counter, isNew] = m_counters.try_emplace(std::move(kind), list.size());
+        if (isNew)
+            list.push_back(std::move(difference));
+        else
+            ++list[counter->second].count;
     }
 
+    std::vector<TestDifference> list;
+
 private:
-    std::map<std::tuple<QByteArray, QByteArray, QString>, std::vector<authoring::ContentDifference>>
-        m_results;
+    using Kind = std::tuple<QString, QString, bool, bool, bool>;
+
+    const DifferenceClass &m_classOf;
+    std::map<Kind, size_t> m_counters; // Indexes of `list`.
+};
+
+// Which value a content has at which position, as hashes.
+class FieldDigest
+{
+public:
+    FieldDigest(const QByteArray &content, const TextFormat &format)
+    {
+        authoring::forEachField(content, format, [this](const authoring::ContentField &field) {
+            shape = qHashMulti(shape, field.range.path);
+            values = qHashMulti(values, field.value);
+            if (!field.value.isEmpty())
+                m_filled.emplace_back(qHash(field.range.path), qHash(field.value));
+        });
+        std::ranges::sort(m_filled);
+    }
+
+    // An empty field equals a missing one.
+    bool has(const authoring::ContentField &field) const
+    {
+        const auto found = std::ranges::equal_range(m_filled, qHash(field.range.path), {},
+                                                    &std::pair<size_t, size_t>::first);
+        if (field.value.isEmpty())
+            return found.empty();
+        const size_t value = qHash(field.value);
+        return !found.empty() && found.front().second == value && found.back().second == value;
+    }
+
+    size_t shape = 0; // Of all paths, in their order.
+    size_t values = 0; // Likewise.
+
+private:
+    std::deque<std::pair<size_t, size_t>> m_filled;
 };
 
 std::optional<QString> unlessEmpty(const QString &text)
@@ -232,8 +288,10 @@ std::optional<QString> unlessEmpty(const QString &text)
 // decided by position. Ignored values, such as counters, may be all that has made items look added
 // or moved. And after an ignored removal, another item may have slipped into the ignored position.
 void reconcileWithRules(std::vector<TestDifference> &found, const QByteArray &before,
-                        const QByteArray &after, const TextFormat &format, const IgnoreRules &rules)
+                        const QByteArray &after, const IgnoreRules::Content &content,
+                        const IgnoreRules &rules)
 {
+    const TextFormat &format = content.format;
     const auto isOneSided = [](const TestDifference &each) {
         return !each.expected || !each.actual;
     };
@@ -244,26 +302,21 @@ void reconcileWithRules(std::vector<TestDifference> &found, const QByteArray &be
         || (std::ranges::none_of(found, isOneSided) && std::ranges::none_of(found, isOfPairing)))
         return;
 
-    const std::vector<authoring::ContentField> was = authoring::contentFields(before, format);
-    const std::vector<authoring::ContentField> is = authoring::contentFields(after, format);
-    const auto pathOf = [](const authoring::ContentField &field) { return field.range.path; };
-    const IgnoreRules::Content content = rules.examine(after, format);
-    const auto isIgnored = [&](const authoring::ContentField &field) {
-        return rules.matches({found.front().part, field.name(), {}, {}}, content);
-    };
-    const auto differsOnlyInIgnored = [&](const auto &own, const auto &others) {
-        QHash<FieldPath, QString> values;
-        for (const authoring::ContentField &other : others)
-            values.insert(other.range.path, other.value);
-        return std::ranges::all_of(own, [&](const auto &field) {
-            return field.value == values.value(field.range.path) || isIgnored(field);
+    const FieldDigest was(before, format);
+    const FieldDigest is(after, format);
+    bool passesByPosition = true;
+    const auto compareByPosition = [&](const QByteArray &own, const FieldDigest &other) {
+        authoring::forEachField(own, format, [&](const authoring::ContentField &field) {
+            passesByPosition = passesByPosition
+                && (other.has(field)
+                    || rules.matches({found.front().part, field.name(), {}, {}}, content));
         });
     };
-    const bool passesByPosition = differsOnlyInIgnored(was, is) && differsOnlyInIgnored(is, was);
-    const bool hasSameShape = before.isValidUtf8() && after.isValidUtf8()
-        && std::ranges::equal(was, is, {}, pathOf, pathOf)
-        && !std::ranges::equal(was, is, {}, &authoring::ContentField::value,
-                               &authoring::ContentField::value);
+    compareByPosition(before, is);
+    if (passesByPosition)
+        compareByPosition(after, was);
+    const bool hasSameShape = before.isValidUtf8() && after.isValidUtf8() && was.shape == is.shape
+        && was.values != is.values;
     const bool passesByContent = std::ranges::all_of(found, [](const TestDifference &each) {
         return each.isIgnored || each.field == u"(pairing)";
     });
@@ -274,6 +327,44 @@ void reconcileWithRules(std::vector<TestDifference> &found, const QByteArray &be
         else if (passesByContent && !passesByPosition && isOneSided(each))
             each.isIgnored = false;
     }
+}
+
+// Returns the differences of the part `first` and of each later one that has the same two contents,
+// as most destinations pass a message on as it is.
+std::map<QString, std::vector<TestDifference>> compareLikeParts(
+    TestResults::const_iterator first, const TestResults &expected, const TestResults &actual,
+    const ChannelConfig &channel, const IgnoreRules &rules, const DifferenceClass &classOf)
+{
+    const QByteArray &before = *first;
+    const QByteArray after = actual.value(first.key());
+    const TextFormat format = partFormat(first.key(), before, channel);
+    std::map<QString, PartDifferences> parts;
+    for (auto part = first; part != expected.end(); ++part) {
+        if (*part != before || !actual.contains(part.key()) || actual.value(part.key()) != after)
+            continue;
+        // The delimiters of records are a setting of each connector.
+        const DataTypeConfig type = partFormat(part.key(), before, channel).dataType;
+        if (type.name == format.dataType.name
+            && (format.kind != TextKind::Records || type.properties == format.dataType.properties))
+            parts.try_emplace(part.key(), classOf);
+    }
+
+    const IgnoreRules::Content content = rules.examine(after, format);
+    authoring::forEachDifference(before, after, format, [&](const auto &found) {
+        for (auto &[part, differences] : parts) {
+            TestDifference difference{part, found.field, unlessEmpty(found.before),
+                                      unlessEmpty(found.after)};
+            difference.isIgnored = rules.matches(difference, content);
+            differences.add(std::move(difference));
+        }
+    });
+
+    std::map<QString, std::vector<TestDifference>> lists;
+    for (auto &[part, differences] : parts) {
+        reconcileWithRules(differences.list, before, after, content, rules);
+        lists[part] = std::move(differences.list);
+    }
+    return lists;
 }
 
 } // namespace
@@ -305,13 +396,13 @@ TextFormat partFormat(const QString &part, const QByteArray &content, const Chan
 }
 
 std::vector<TestDifference> compareResults(const TestResults &expected, const TestResults &actual,
-                                           const ChannelConfig &channel, const IgnoreRules &rules)
+                                           const ChannelConfig &channel, const IgnoreRules &rules,
+                                           const DifferenceClass &classOf)
 {
     std::vector<TestDifference> differences;
-    ContentComparer contents;
-    const auto judged = [&rules](TestDifference difference,
-                                 const IgnoreRules::Content &content = {}) {
-        difference.isIgnored = rules.matches(difference, content);
+    std::map<QString, std::vector<TestDifference>> compared;
+    const auto judged = [&rules](TestDifference difference) {
+        difference.isIgnored = rules.matches(difference);
         return difference;
     };
     for (auto was = expected.begin(); was != expected.end(); ++was) {
@@ -319,15 +410,9 @@ std::vector<TestDifference> compareResults(const TestResults &expected, const Te
         if (is == actual.end()) {
             differences.push_back(judged({was.key(), {}, QString::fromUtf8(*was), {}}));
         } else if (*is != *was) {
-            const TextFormat format = partFormat(was.key(), *was, channel);
-            const IgnoreRules::Content content = rules.examine(*is, format);
-            std::vector<TestDifference> own;
-            for (const authoring::ContentDifference &found : contents.compare(*was, *is, format))
-                own.push_back(judged(
-                    {was.key(), found.field, unlessEmpty(found.before), unlessEmpty(found.after)},
-                    content));
-            reconcileWithRules(own, *was, *is, format, rules);
-            std::ranges::move(own, std::back_inserter(differences));
+            if (!compared.contains(was.key()))
+                compared.merge(compareLikeParts(was, expected, actual, channel, rules, classOf));
+            std::ranges::move(compared[was.key()], std::back_inserter(differences));
         }
     }
     for (auto is = actual.begin(); is != actual.end(); ++is) {

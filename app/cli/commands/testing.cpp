@@ -263,6 +263,8 @@ QString historyText(const HistoryCheckReport &report, const ReplayVerdict &verdi
             lines += u"  message %1: %2 -> %3"_s.arg(QString::number(id),
                                                      quotedValue(difference.expected),
                                                      quotedValue(difference.actual));
+            if (difference.count > 1)
+                lines.last() += u", and "_s + counted(difference.count - 1, u"more place"_s);
         }
     }
 

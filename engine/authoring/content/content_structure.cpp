@@ -26,21 +26,12 @@ ContentField namedField(const QString &name, const QString &value, qsizetype sta
     return {{FieldPath{name}, int(start), int(end), int(start), int(end)}, value};
 }
 
-QString numbered(const QString &name, int number)
-{
-    return number > 1 ? name + u'[' + QString::number(number) + u']' : name;
-}
-
 // Unlike a split, gives no empty line after the last line end.
 std::vector<QByteArrayView> linesOf(QByteArrayView text)
 {
     std::vector<QByteArrayView> lines;
-    while (!text.isEmpty()) {
-        const qsizetype size = findAnyOf(text, "\r\n");
-        lines.push_back(text.first(size));
-        text = text.sliced(size);
-        text = text.sliced(text.startsWith("\r\n") ? 2 : std::min<qsizetype>(1, text.size()));
-    }
+    while (!text.isEmpty())
+        lines.push_back(takeLine(text));
     return lines;
 }
 
@@ -79,12 +70,12 @@ ContentFields er7Fields(const QByteArray &content, const TextFormat &format)
         if (hasValue || trimmed(line).isEmpty())
             continue;
         if (first == fields.size()) {
-            fields.push_back(namedField(numbered(u"(text)"_s, ++otherLines),
+            fields.push_back(namedField(numberedName(u"(text)"_s, ++otherLines),
                                         QString::fromUtf8(line), start, end));
         } else {
             const FieldPath path = fields[first].range.path;
             fields.push_back(
-                namedField(numbered(path.segment, path.occurrence), path.segment, start, end));
+                namedField(numberedName(path.segment, path.occurrence), path.segment, start, end));
         }
     }
     return fields;
@@ -257,12 +248,12 @@ private:
         if (m_nodes[size_t(node.parent)].isArray)
             return path + u'[' + QString::number(number - 1) + u']';
         if (m_kind == TextKind::Json)
-            return numbered(jsonMemberPath(path, node.name), number);
+            return numberedName(jsonMemberPath(path, node.name), number);
         if (m_records != RecordLayout::Segments)
-            return path % u'/' % numbered(node.name, number);
+            return path % u'/' % numberedName(node.name, number);
 
         if (depth == 0)
-            return numbered(node.name, number);
+            return numberedName(node.name, number);
         return path + QChar(depth == 1 ? u'-' : u'.')
             + QString::number(node.name.section(u'.', -1).toInt());
     }
@@ -330,7 +321,7 @@ private:
     void addJson(const OutlineNode &node, const QString &path, int number)
     {
         const bool isItem = m_nodes[size_t(node.parent)].isArray;
-        const QString name = isItem ? QString() : numbered(node.name, number);
+        const QString name = isItem ? QString() : numberedName(node.name, number);
         const QString value = jsonLeafValue(m_content, node);
         const bool isContainer = value == u"[]" || value == u"{}";
         if (!isItem && !isContainer)
@@ -421,7 +412,7 @@ QString derivedXmlPath(const ContentStructure &content, int index)
     int number = 0;
     for (int at = part.parent + 1; at <= index; at = content.part(at).next)
         number += content.part(at).isItem() && content.part(at).kind == part.kind;
-    return above + u'/' + numbered(part.name, number);
+    return above + u'/' + numberedName(part.name, number);
 }
 
 ContentStructure decodedStructure(const QByteArray &content, const TextFormat &format,
@@ -489,6 +480,19 @@ void addRepetitions(StructureBuilder &builder, std::span<ContentField> values)
 
 } // namespace
 
+QString numberedName(const QString &name, int number)
+{
+    return number > 1 ? name + u'[' + QString::number(number) + u']' : name;
+}
+
+QByteArrayView takeLine(QByteArrayView &text)
+{
+    const QByteArrayView line = text.first(findAnyOf(text, "\r\n"));
+    text = text.sliced(line.size());
+    text = text.sliced(text.startsWith("\r\n") ? 2 : std::min<qsizetype>(1, text.size()));
+    return line;
+}
+
 int ContentStructure::partOf(const ContentField &field) const
 {
     const int index = int(&field - fields.data());
@@ -516,7 +520,7 @@ QString ContentStructure::nameOf(int index) const
     if (path.field == 0)
         return path.segment.left(part(index).nameLength);
     if (part(index).role == ContentPart::Role::Segment)
-        return numbered(path.segment, path.occurrence);
+        return numberedName(path.segment, path.occurrence);
     return FieldRange{path}.name();
 }
 
@@ -593,7 +597,7 @@ ContentStructure segmentStructure(std::vector<ContentField> fields, const QByteA
         const FieldRange range = first->range;
         const FieldPath &path = range.path;
         if (path.field == 0) { // A line without values; see er7Fields().
-            const bool isEmptySegment = path.segment == numbered(open.segment, open.occurrence);
+            const bool isEmptySegment = path.segment == numberedName(open.segment, open.occurrence);
             if (!isEmptySegment) {
                 builder.closeUpTo(0);
                 builder.open({Item, {}, 0, range.start, range.end, int(path.segment.size())});

@@ -26,6 +26,11 @@ struct ContentField
 /// lines.
 std::vector<ContentField> contentFields(const QByteArray &content, const TextFormat &format);
 
+/// Returns a name such as "OBX[2]". The first has no number.
+QString numberedName(const QString &name, int number);
+/// Removes the first line from `text`, and returns it without its CR, LF or CRLF.
+QByteArrayView takeLine(QByteArrayView &text);
+
 /// Returns the slashedPath() or slashedEdiPath() of a field of a content in `format`.
 QString slashedName(const QString &name, const TextFormat &format);
 

@@ -7,6 +7,8 @@
 
 #include "engine/authoring/content/content_structure.h"
 
+#include <functional>
+
 namespace millrace::authoring {
 
 /// A difference between two contents.
@@ -27,5 +29,11 @@ struct ContentDifference
 /// replaced by what textKindOf() detects.
 std::vector<ContentDifference> compareContents(const QByteArray &before, const QByteArray &after,
                                                TextFormat format);
+
+using DifferenceVisitor = std::function<void(const ContentDifference &)>;
+/// Calls `visit` with each result of compareContents(). Its memory does not grow with their number,
+/// and only a little with that of the values.
+void forEachDifference(const QByteArray &before, const QByteArray &after, TextFormat format,
+                       const DifferenceVisitor &visit);
 
 } // namespace millrace::authoring

@@ -383,21 +383,16 @@ def a_check_with_an_object_that_is_not_copied_is_partial(box):
 
 
 @check
-def a_check_leaves_the_memory_to_deployed_channels(box):
+def a_check_takes_large_messages_beside_deployed_channels(box):
     def channel(name):
         return box.channel("lab", step=f"msg = msg.replace('Doe', '{name}');")
-
-    def history():
-        return box.output("check-history", "--channel-file", channel("B"), code=1)
 
     box.serve(channel("A"))
     header = b"MSH|^~\\&|A|B|C|D|||ORU^R01|1|P|2.5\rPID|1||1||Doe\r"
     box.send("lab", header + b"OBX||TX|||A line of a long report||||||F\r" * 40_000)
     box.send("lab", header + b"OBX||ED|||" + b"A" * 2_000_000)
-    said = history()
-    assert "1 checked, 1 would change" in said and "could run out of memory" in said, said
-    box.engine.stop()
-    assert "2 checked, 2 would change" in history()
+    said = box.output("check-history", "--channel-file", channel("B"), code=1)
+    assert "2 checked, 2 would change" in said, said
 
 
 @check

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests the comparison of contents, the ignore rules, and what counts as a time or a new ID.
+#include "engine/authoring/content/content_alignment.h"
+#include "engine/authoring/content/content_pieces.h"
 #include "engine/authoring/content/field_comparison.h"
 #include "engine/testing/changing_values.h"
 #include "engine/testing/ignore_rules.h"
@@ -8,11 +10,78 @@
 
 #include <QDateTime>
 
-#include <random>
+#include <ranges>
 
 namespace tst_field_comparison {
 
 using namespace millrace;
+
+// A row of addLargeContents().
+struct LargeContent
+{
+    LargeContent()
+    {
+        QFETCH(QString, dataType);
+        QFETCH(QByteArray, frame);
+        QFETCH(QByteArray, pattern);
+        QFETCH(int, values);
+        m_frame = frame;
+        m_pattern = pattern;
+        count = authoring::valuesPerWindow * 5 / 4 / values;
+        changedEvery = values == 1 ? 50 : 1; // Lines that all differ cannot be paired.
+        format.dataType.name = dataType;
+        format.kind = authoring::textKindOf(frame, dataType);
+    }
+
+    QByteArray record(int number, const char *unit) const
+    {
+        return QByteArray(m_pattern).replace('#', QByteArray::number(number)).replace('@', unit);
+    }
+
+    QByteArrayList records() const
+    {
+        QByteArrayList all;
+        for (int number = 0; number < count; ++number)
+            all += record(number, "mM");
+        return all;
+    }
+
+    QByteArray join(const QByteArrayList &all) const
+    {
+        return QByteArray(m_frame).replace('@', all.join());
+    }
+
+    TextFormat format;
+    int count = 0;
+    int changedEvery = 1;
+
+private:
+    QByteArray m_frame;
+    QByteArray m_pattern;
+};
+
+void addLargeContents()
+{
+    QTest::addColumn<QString>("dataType");
+    QTest::addColumn<QByteArray>("frame");
+    QTest::addColumn<QByteArray>("pattern");
+    QTest::addColumn<int>("values");
+    const auto row = [](const char *type, const char *frame, const char *pattern, int values) {
+        QTest::newRow(type) << QString::fromLatin1(type) << QByteArray(frame) << QByteArray(pattern)
+                            << values;
+    };
+    row("HL7V2", "MSH|$~\\&|Lab\rPID|1\r@ZID|end\r", "OBX||NM|T#$N#||#|@\r", 8);
+    row("XML", "<?xml version='1.0'?><a><b/><b id='Lab'>x@y</b><c/></a>",
+        "<r id='#'><n>N#</n><v>#</v><u>@</u></r>\n", 5);
+    row("JSON", R"({"z": "Lab", "a b": [0, [@{}]], "a": 1})", R"({"i":#,"n":"N#","v":#,"u":"@"},)",
+        5);
+    row("DELIMITED", "Lab,x\n\n@end\n", "#,\"N,\n#\",V#,@\n", 5);
+    row("EDI/X12",
+        "ISA!00!          !00!          !ZZ!SENDER         !ZZ!RECEIVER       !260102!0304!^!00501!"
+        "000000001!0!P!:~GS!Lab~@IEA!1~",
+        "NM1!#!N#:V#!@~", 6);
+    row("RAW", "Lab\n@end", "Line # @\n", 1);
+}
 
 class FieldComparisonTest : public QObject
 {
@@ -80,43 +149,100 @@ private Q_SLOTS:
         row("binary", "RAW", "\xff", "\xfe", ":\\xFF>\\xFE");
     }
 
-    // Only the size of one equal segment differs between the two comparisons.
-    void aLargeMessageHasTheSameDifferences()
-    {
-        std::mt19937 random(1);
-        for (int run = 0; run < 60; ++run) {
-            QByteArrayList before{"MSH|^~\\&|A", "ZDO|@"};
-            for (int at = 1; at <= 120; ++at) {
-                const QByteArray number = QByteArray::number(at);
-                before += at % 7 == 0
-                    ? QByteArray("NTE|1||Same")
-                    : QByteArray("OBX|" + number + "|NM|T" + number + "||" + number);
-            }
-            QByteArrayList after = before;
-            for (int edits = 1 + run % 3; edits > 0; --edits) {
-                const auto at = qsizetype(2 + random() % 110);
-                switch (random() % 5) {
-                case 0: after[at] += "|new"; break;
-                case 1: after.removeAt(at); break;
-                case 2: after.insert(at, "OBX|1|ST|Added"); break;
-                case 3: after.insert(at, "PD1||"); break;
-                default: after.move(at, qsizetype(2 + random() % 110));
-                }
-            }
+    void comparesLargeContentsByWindows_data() { addLargeContents(); }
 
-            const auto differences = [&](qsizetype size) {
-                const QByteArray document(size, 'x');
-                TextFormat format;
-                format.dataType.name = u"HL7V2"_s;
-                QStringList found;
-                for (const auto &each :
-                     authoring::compareContents(before.join('\r').replace('@', document),
-                                                after.join('\r').replace('@', document), format))
-                    found += u"%1:%2>%3"_s.arg(each.field, each.before, each.after);
-                return found;
-            };
-            QCOMPARE(differences(1 << 20), differences(1));
+    // Every record changes, and some are removed and added.
+    void comparesLargeContentsByWindows()
+    {
+        const LargeContent large;
+        QByteArrayList records;
+        for (int number = 0; number < large.count; ++number) {
+            if (number % 1700 == 900)
+                records += large.record(large.count + number, "new");
+            if (number % 2300 != 100)
+                records += large.record(number, number % large.changedEvery == 0 ? "mEq" : "mM");
         }
+        const QByteArray before = large.join(large.records());
+        const QByteArray after = large.join(records).replace("Lab", "Ward");
+        QVERIFY(!authoring::ContentPieces::split(before, large.format)->fitsIntoWindow());
+
+        const authoring::ContentStructure was = authoring::contentStructure(before, large.format);
+        const authoring::ContentStructure is = authoring::contentStructure(after, large.format);
+        const authoring::ContentAlignment whole(was, is, authoring::ReplacedItems::ByValue);
+        QStringList expected;
+        for (const authoring::PartChange &change : whole.changes()) {
+            expected += u"%1:%2>%3"_s.arg(nameOfChange(change, was, is),
+                                          was.textOf(change.before, before),
+                                          is.textOf(change.after, after));
+        }
+        QStringList found;
+        for (const auto &each : authoring::compareContents(before, after, large.format))
+            found += u"%1:%2>%3"_s.arg(each.field, each.before, each.after);
+        found.sort();
+        expected.sort();
+        QCOMPARE(found, expected);
+
+        QStringList names;
+        authoring::forEachField(before, large.format,
+                                [&](const authoring::ContentField &each) { names += each.name(); });
+        QStringList wholeNames;
+        for (const authoring::ContentField &each : was.fields)
+            wholeNames += each.name();
+        names.sort();
+        wholeNames.sort();
+        QCOMPARE(names, wholeNames);
+    }
+
+    void findsALongBlock_data() { addLargeContents(); }
+
+    void findsALongBlock()
+    {
+        const LargeContent large;
+        QByteArrayList records = large.records();
+        const QByteArray longer = large.join(records);
+        const int removed = large.count - 200;
+        records.remove(100, removed);
+        const QByteArray shorter = large.join(records).replace("Lab", "Ward");
+        QCOMPARE(std::ssize(authoring::compareContents(shorter, longer, large.format)),
+                 removed + 1);
+    }
+
+    void anOversizedSegmentDiffersAsAWhole()
+    {
+        const QByteArray notes = "MSH|^~\\&\rNTE|1\rNTE|2||"
+            + QByteArray("a~").repeated(authoring::valuesPerWindow);
+        QStringList fields;
+        for (const auto &each :
+             authoring::compareContents(notes + "b\rZID|1|x", notes + "c\rZID|1|y", {}))
+            fields += each.field;
+        QCOMPARE(fields, QStringList({u"NTE[2]"_s, u"ZID-2"_s}));
+    }
+
+    // The last segments have the only differences of their kinds.
+    void countsWhatItDoesNotDescribe()
+    {
+        QByteArray before = "MSH|^~\\&\r";
+        QByteArray after = before;
+        for (int number = 1; number <= 1000; ++number) {
+            const QByteArray start = "OBX||NM|" + QByteArray::number(number);
+            before += start + "||1|mM\r";
+            after += start + (number == 997 ? "||2|" : "||1|")
+                + (number == 998       ? ""
+                       : number == 999 ? "odd"
+                                       : "mEq")
+                + '\r';
+        }
+        const QString part = u"d1/encoded"_s;
+        const auto classOf = [](const TestDifference &each) {
+            return each.actual == u"odd"_s ? *each.actual : QString();
+        };
+        const auto found = compareResults({{part, before}}, {{part, after}}, {},
+                                          IgnoreRules({u"OBX[1000]-6"_s}), classOf);
+        QStringList last;
+        for (const TestDifference &each : found | std::views::drop(500))
+            last += u"%1 %2"_s.arg(each.field).arg(each.count);
+        QCOMPARE(last.join(u", "_s),
+                 u"OBX[501]-6 497, OBX[997]-5 1, OBX[998]-6 1, OBX[999]-6 1, OBX[1000]-6 1"_s);
     }
 
     void findsDifferences()
