@@ -3,7 +3,7 @@
 
 /// \file
 /// Separates the meaning of an imported message from the way in which OIE has stored it. See
-/// docs/reference/testing.md. The functions are thread-safe and cannot fail.
+/// docs/reference/review.md. The functions are thread-safe and cannot fail.
 
 #include "engine/model/testing/channel_test.h"
 #include "engine/testing/changing_values.h"

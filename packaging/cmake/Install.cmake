@@ -17,6 +17,7 @@ function(millrace_install_program component program)
     install(FILES "${linux_files}/completion.zsh"
         DESTINATION "${data}/zsh/site-functions" RENAME _${program})
     install(DIRECTORY docs resources/examples DESTINATION "${data}/doc/${program}")
+    install(FILES CHANGELOG.md DESTINATION "${data}/doc/${program}")
 
     # Written when installing, so that building does not have to run the program.
     set(page "${PROJECT_BINARY_DIR}/generated/${program}.1")

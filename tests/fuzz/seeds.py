@@ -361,9 +361,9 @@ def project():
     def file(name, content):
         return b"\f" + name + b"\n" + content
 
-    def example(page):
+    def example(page, index=0):
         text = (TESTS.parent / "docs/reference" / page).read_bytes()
-        return re.search(rb"```json\n(.*?)```", text, re.S)[1]
+        return re.findall(rb"```json\n(.*?)```", text, re.S)[index]
 
     channels = samples("*/channel.xml")[:5] + samples("old_channel_*/channel.xml")[:5]
     deploy = b"<deployScript msync-fileref='DeployScript.js'/>"
@@ -376,7 +376,7 @@ def project():
         b"<r>" + b"<a/>" * 20_000 + b"</r>",
     ]
     calls = [
-        example("recorded_calls.md"),
+        example("testing.md", 1),
         b'{"calls": [{"update": "u", "count": 2, "columns": ["a"], "rows": [[{"date": "2026-01-02"}],'
         b' [{"decimal": "1.10"}], [{"double": "5.0"}], [{"base64": "QQ=="}], [1.5], [null], [true]]}]}',
         b'{"calls": [{"http": "POST u", "body": {"base64": "AA=="}, "requestHeaders": ["A: b"],'

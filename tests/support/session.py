@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A connection to a running engine. docs/reference/attaching.md describes the protocol."""
+"""A connection to a running engine. docs/internals/formats.md describes the protocol."""
 
 import base64
 import hashlib

@@ -2,7 +2,8 @@
 #pragma once
 
 /// \file
-/// The path of a message through several channels, as plain values. See docs/reference/message_browser.md.
+/// The path of a message through several channels, as plain values. See
+/// docs/reference/message_browser.md.
 
 #include "engine/model/queries/message_query.h"
 

@@ -359,6 +359,43 @@ def mllp(box, commands):
     expect(contents(box.folder / "received"), [MESSAGE.encode()])
 
 
+@recipe("Receive results from an ASTM")
+def astm(box, step):
+    port = reserve_port()
+    frames = {"pluginPointName": "Basic", "startOfMessageBytes": "", "endOfMessageBytes": ""}
+    settings = {"receiveTimeout": 100, "charsetEncoding": "ISO-8859-1", "responseVariable": "reply"}
+    source = listener("Tcp", port, **frames, **settings)
+    channel = Channel(box, step, content="${records}", source=source).convert("RAW", "RAW").deploy()
+    analyzer = socket.create_connection(("127.0.0.1", port), timeout=60)
+    box.callback(analyzer.close)
+    enq, ack, nak = b"\x05", b"\x06", b"\x15"
+
+    def frame(number, text, end=b"\x03"):
+        body = b"%d" % (number % 8) + text + end
+        return b"\x02" + body + b"%02X\r\n" % (sum(body) % 256)
+
+    def exchange(data, answer):
+        analyzer.sendall(data)
+        expect(analyzer.recv(16), answer)
+
+    records = [b"H|\\^&\r", *(b"R|%d|^^^GLU|5.4\r" % n for n in range(8)), b"L|1|N\r"]
+    exchange(enq, ack)
+    for number, record in enumerate(records, 1):
+        exchange(frame(number, record).replace(b"|", b"!"), nak)
+        exchange(frame(number + 2, record), nak)
+        exchange(frame(number, record), ack)
+        exchange(frame(number, record), ack)
+    whole = b"".join(records)
+    exchange(b"\x04" + enq, ack)
+    exchange(frame(1, whole[:20], b"\x17"), ack)
+    exchange(frame(2, whole[20:]), ack)
+    exchange(frame(3, records[0]), ack)
+    exchange(frame(4, "P|1||||Müller\r".encode()), nak)
+    exchange(enq, ack)
+    expect(channel.received(), [whole.decode()] * 2)
+    assert "Expected an L record" in str(box.engine.messages("ADT")[-1])
+
+
 @recipe("Call a REST API")
 def rest_client(box, step):
     channel = Channel(box, step, content="${body}").deploy()

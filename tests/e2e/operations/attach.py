@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Attacks the protocol of a running engine; see docs/reference/attaching.md.
+"""Attacks the protocol of a running engine; see docs/internals/formats.md.
 
     attach.py --millrace BIN [--fuzz-seconds N] [--kills N] [--seed N]
 

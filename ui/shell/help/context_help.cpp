@@ -15,7 +15,7 @@ namespace {
 QString headingOf(const NavigationTarget &location)
 {
     switch (location.page) {
-    case PageId::Start: return u"User guide"_s;
+    case PageId::Start: return u"Tutorial"_s;
     case PageId::Messages: return u"Message Browser"_s;
     case PageId::Compare: return u"Comparing messages"_s;
     case PageId::Files: return u"Files for git"_s;

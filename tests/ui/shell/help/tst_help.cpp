@@ -154,7 +154,7 @@ private Q_SLOTS:
         ExampleWindow window;
         const std::tuple<QString, QStringList, QString> expectations[] = {
             {u"dashboard"_s, {}, u"reference/dashboard.md"_s},
-            {u"channel"_s, {u"summary"_s}, u"reference/channel_editor.md#summary"_s},
+            {u"channel"_s, {u"summary"_s}, u"reference/workspace.md#summary"_s},
             {u"channel"_s, {u"source"_s}, u"reference/connectors/tcp.md#tcp-listener"_s},
             {u"channel"_s, {u"scripts"_s}, u"reference/scripting.md"_s},
             {u"certificates"_s, {}, u"reference/tls.md#the-certificate-store"_s},
