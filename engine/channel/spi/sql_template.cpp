@@ -85,7 +85,7 @@ Result<ValueList> SqlTemplate::values(const TemplateScope &scope, const Processe
             continue;
         }
         ASSIGN_OR_RETURN(const Traced rendered, trace(parameter, scope));
-        if (rendered)
+        if (rendered && rendered->unresolved.empty())
             result.emplace_back(
                 QString::fromUtf8(rendered->text.constData(), rendered->text.size()));
         else
@@ -118,7 +118,7 @@ Result<SqlTemplate::Traced> SqlTemplate::trace(const Parameter &parameter,
         return Traced();
     rendered.unresolved = {parameter.reference}; // Even if Velocity cannot parse it.
     if (!m_hasWarned.exchange(true)) {
-        Log::warning("channel", u"An SQL variable is not set, so its name is used as the value"_s,
+        Log::warning("channel", u"An SQL variable is not set"_s,
                      {{"channel", scope.message ? scope.message->channelName : QString()},
                       Log::confidential("variable", parameter.name)});
     }

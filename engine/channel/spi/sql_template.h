@@ -24,8 +24,8 @@ public:
     /// Returns whether a parameter names a column of `rows`.
     bool usesColumnOf(const ProcessedRows &rows) const;
     /// Returns the value of each parameter: the column that it names, null for a variable that is
-    /// set to null, or else its rendered text. As in OIE, an unset variable yields its own
-    /// reference; the first one is logged. Fails like TemplateText::render().
+    /// null or unset, or else its rendered text. The first unset one is logged. Fails like
+    /// TemplateText::render().
     Result<ValueList> values(const TemplateScope &scope, const ProcessedRows &rows) const;
     /// A parameter with the details of TemplateText::trace(), or nothing for null.
     using Traced = std::optional<RenderedText>;

@@ -23,6 +23,15 @@ public:
 
     Result<Rows> select(const std::stop_token &stop) override
     {
+        // update() takes null instead, since its failure would have the rows sent again and again.
+        ASSIGN_OR_RETURN(const auto parameters, m_select.trace(scopeOf(nullptr)));
+        for (const SqlTemplate::Traced &parameter : parameters) {
+            if (parameter && !parameter->unresolved.empty())
+                return Error{
+                    ErrorCode::Invalid,
+                    u"The variable %1 is not set"_s.arg(QString::fromUtf8(parameter->text))};
+        }
+
         ASSIGN_OR_RETURN(const ValueList values, m_select.values(scopeOf(nullptr), {}));
         ASSIGN_OR_RETURN(ScriptDatabase *const database, m_connection.open(m_properties, stop));
         m_connection.interruptOn(m_context.haltToken());

@@ -99,10 +99,12 @@ std::vector<DiagnosticType> runningScriptRows()
                    {"cut", "LookupHelper.getMatching() returned only the first %1 rows."}}},
         {.code = "object-became-text",
          .category = DiagnosticCategory::Message,
+         .level = DiagnosticLevel::Fail,
          .choice = LevelChoice::Any,
          .meaning = "A script reads an object or XML that was [stored as "
                     "text](scripting.md#objects-in-maps).",
-         .remedy = "Put text into the map, and parse it where it is needed.",
+         .remedy = "Repair the message with Process again. Put text into the map, and parse it "
+                   "where it is needed.",
          .texts = {{"",
                     "The variable \"%1\" was an object or array, but is JSON text now that the "
                     "message has been read back from the database. Put JSON.stringify() of it "

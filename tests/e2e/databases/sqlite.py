@@ -42,6 +42,16 @@ def logs_a_failed_post_process_step(box, db):
     assert "no such column" not in log, log
 
 
+def writes_no_name_of_an_unset_variable(box, db):
+    db.fill(2)
+    step = "if (msg.contains('<id>1<')) $c('ack', 7);"
+    marks = db.reader(UNREAD, updateMode=3, update="UPDATE t SET done = ${ack} WHERE id = ${id}")
+    asks = db.reader("SELECT id FROM t WHERE id > ${last}")
+    box.serve(box.channel("marks", marks, step=step), box.channel("asks", asks))
+    until(lambda: db.sql("SELECT done FROM t ORDER BY id") == ["7", "None"], "both updates")
+    until(lambda: "${last} is not set" in box.output("status"), "Needs attention")
+
+
 def stops_without_loss_or_duplicates(box, db):
     db.fill(60)
     db.sql("CREATE TABLE consumed AS SELECT id FROM t")
@@ -138,6 +148,7 @@ register(
     reports_rows_that_a_halt_drops,
     marks_nothing_after_a_failed_query,
     logs_a_failed_post_process_step,
+    writes_no_name_of_an_unset_variable,
     stops_without_loss_or_duplicates,
     reads_a_list_of_maps,
     guards_urls,
