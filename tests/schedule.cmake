@@ -21,7 +21,8 @@ set(MILLRACE_SLOW_TESTS
     tst_abandoned_scripts tst_as4_faults tst_as4_push tst_channel_check tst_concurrent_saves
     tst_conformance tst_crashes tst_data_type_properties tst_destination_queue tst_disk_trouble
     tst_everyday_scripts tst_generated_mappings tst_hostile_scripts tst_java_needs tst_java_regex
-    tst_jvm tst_kafka_joining tst_kafka_listener tst_kafka_offsets tst_kafka_outages tst_kafka_sender
+    tst_jvm tst_kafka_joining tst_kafka_lanes tst_kafka_listener tst_kafka_offsets tst_kafka_outages
+    tst_kafka_sender
     tst_mapping_table tst_message_jobs tst_mirth_sync tst_operations tst_paging tst_postgres
     tst_power_loss tst_power_loss_engine tst_recorded_calls tst_script_places tst_shared_objects
     tst_search_aids tst_workspace_parts

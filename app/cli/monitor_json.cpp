@@ -106,6 +106,8 @@ QString attentionReason(const AttentionItem &item, Audience audience)
 
     // A source that cannot poll, listen or connect gives its reason without a category. The name
     // of a file may identify a patient, so only the system's own words are kept.
+    if (item.reason.contains(u"(messageSizeMegabytes)"))
+        return u"Source error: a file exceeds the Message size limit (messageSizeMegabytes)"_s;
     const QString cause = item.reason.section(u": "_s, -1);
     const auto fixed = fixedWordingIn(cause);
     if (audience == Audience::Script || fixed.isEmpty())

@@ -52,6 +52,7 @@ const std::vector<StartingValue> &startingTable()
         {"File Reader", "errorMoveToDirectory", "${fileDirectory}/errors"},
         {"File Reader", "errorMoveToFileName", startingMovedName},
         {"Database Reader", "updateMode", "3"}, // After each message.
+        {"Kafka Listener", "sourceConnectorProperties/processingThreads", "12"},
 
         {{}, startingQueueKey, "true"},
         {{}, startingFirstTryKey, "true"},
@@ -149,6 +150,14 @@ QByteArrayList batchFor(const PropertyTree &properties, const ConnectorContent &
     return readsText && content.dataType == u"HL7V2" ? QByteArrayList{"true"} : QByteArrayList();
 }
 
+// With one thread, a message that stays queued would hold up all partitions.
+QByteArrayList queueThreadsFor(const PropertyTree &properties, const ConnectorContent &content)
+{
+    if (content.partitionsAtOnce < 2 || !properties.flag(startingQueueKey, false))
+        return {};
+    return {QByteArray::number(content.partitionsAtOnce), "partition"};
+}
+
 // OIE does not deploy a channel or connector without this element.
 PropertyTree defaultResourceIds()
 {
@@ -190,15 +199,21 @@ PropertyTree startingProperties(const ConnectorTypeInfo &type)
 
 std::vector<SettingRule> startingRules(const ConnectorTypeInfo &type)
 {
+    std::vector<SettingRule> rules;
     if (tableValue(type, "outputPattern"))
-        return {{{"outputPattern"}, fileNameFor}};
+        rules.push_back({{"outputPattern"}, fileNameFor});
     if (type.transportName == u"File Reader")
-        return {{{"sourceConnectorProperties/processBatch"}, batchFor}};
+        rules.push_back({{"sourceConnectorProperties/processBatch"}, batchFor});
     if (type.transportName == u"Kafka Sender")
-        return {{{"recordKey"}, kafkaKeyFor}};
+        rules.push_back({{"recordKey"}, kafkaKeyFor});
     if (type.transportName == u"TCP Sender")
-        return {{{"destinationConnectorProperties/validateResponse"}, validationFor}};
-    return {};
+        rules.push_back({{"destinationConnectorProperties/validateResponse"}, validationFor});
+    if (type.mode == ConnectorMode::Destination) {
+        rules.push_back({{"destinationConnectorProperties/threadCount",
+                          "destinationConnectorProperties/threadAssignmentVariable"},
+                         queueThreadsFor});
+    }
+    return rules;
 }
 
 PropertyTree startingChannelProperties()

@@ -15,7 +15,7 @@ inline constexpr char fileVersion[] = "4.5.2";
 
 /// Returns the `<properties>` element of a new connector, before its rules are applied.
 PropertyTree startingProperties(const ConnectorTypeInfo &type);
-/// Returns the rules for those starting values of `type` that depend on the data type.
+/// Returns the rules for those starting values of `type` that depend on the data type or source.
 std::vector<SettingRule> startingRules(const ConnectorTypeInfo &type);
 /// Returns the `<properties>` element of a new channel.
 PropertyTree startingChannelProperties();

@@ -18,6 +18,7 @@ struct BudgetLimits
     qint64 memoryBytes = 64 << 20; ///< In addition to the allowance for the input.
     std::chrono::milliseconds processorTime = std::chrono::seconds(120); ///< Zero means no limit.
     const char *memorySetting = "Message memory limit (messageMegabytes)"; ///< Named in errors.
+    qint64 inputBytes = 256 << 20; ///< The size of the largest message that a channel processes.
 };
 
 /// Bounds the memory, processor time and nesting depth of the work on a message, and cancels it.

@@ -54,6 +54,7 @@ millrace_add_module(millrace_channel
         monitoring/timings.cpp
         monitoring/work_list.cpp
         pending_commits.cpp
+        queue/awaited_inputs.cpp
         queue/destination_queue.cpp
         queue/give_up_limit.cpp
         queue/queue_addresses.cpp

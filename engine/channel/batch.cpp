@@ -12,6 +12,7 @@
 #include "engine/channel/spi/decoded_text.h"
 #include "engine/channel/warnings/incomplete_input.h"
 #include "engine/channel/warnings/message_warnings.h"
+#include "engine/text/base64.h"
 #include "engine/text/byte_order_mark.h"
 
 #include <QDateTime>
@@ -314,6 +315,8 @@ private:
     {
         const bool isLast = message.batch->isLast;
         ASSIGN_OR_RETURN(auto result, m_dispatch(std::move(message)));
+        if (m_options.onDispatched)
+            m_options.onDispatched(result);
         const bool hasErrorResponse = result.response
             && result.response->status == MessageStatus::Error;
         if (hasErrorResponse && m_options.onErrorResponse)
@@ -525,9 +528,11 @@ Result<DispatchResult> runBatch(const CompiledChannel &compiled, RawMessage enve
     ByteOrderMarkFilter withoutMark(input);
     ObservedInput text(withoutMark, compiled);
     ConnectorMessage unstored; // Receives the warnings of a batch script.
-    BudgetedSplitter splitter(makeSplitter(compiled, envelope,
-                                           {text, options.origin, options.maxMessageBytes}, halted,
-                                           unstored),
+    // Up to the default limit, a message that is too large is stored, and the batch goes on.
+    const qint64 engineLimit = std::max(compiled.budget.inputBytes, BudgetLimits().inputBytes);
+    const SplitterInput limited{
+        text, options.origin, options.maxMessageBytes > 0 ? options.maxMessageBytes : engineLimit};
+    BudgetedSplitter splitter(makeSplitter(compiled, envelope, limited, halted, unstored),
                               compiled.budget, halted, crashCount);
 
     ASSIGN_OR_RETURN(const BatchPosition start, skipAccepted(compiled, splitter, inputId));
@@ -561,7 +566,14 @@ Result<DispatchResult> runBatch(const CompiledChannel &compiled, RawMessage enve
 
     // A broker offers a malformed batch again and again, without getting any further.
     const bool hasNewMessages = envelope.batch->sequenceId > start.sequenceId;
-    if (const Error *error = reader.error()) {
+    if (reader.error()) {
+        std::optional<Error> error = *reader.error();
+        if (options.maxMessageBytes == 0 && error->message == limited.tooLong().message) {
+            error = Error{
+                ErrorCode::Exhausted,
+                u"A message of the batch exceeds the Message size limit "
+                "(messageSizeMegabytes) of %1 MB"_s.arg(compiled.budget.inputBytes >> 20)};
+        }
         const bool willResume = willBeReadAgain(input, options, *error) && !inputId.isEmpty();
         if (hasNewMessages && !willResume)
             reportBrokenBatch(compiled, envelope, *error);
@@ -617,7 +629,7 @@ Result<ConnectorMessage> storeFailedInput(const CompiledChannel &compiled, const
     if (!input.content.isEmpty()) {
         const bool isBinary = input.form == ContentForm::Binary;
         batch.storeContent(failed, ContentType::Raw,
-                           isBinary ? input.content.toBase64() : input.content,
+                           isBinary ? encodeBase64(input.content) : input.content,
                            compiled.sourceInbound->name());
     }
 

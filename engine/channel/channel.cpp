@@ -109,9 +109,6 @@ Result<void> Channel::startPipeline()
             return abandonStart({started.error().code,
                                  u"Destination \"%1\": %2"_s.arg(destination->config().name,
                                                                  started.error().message)});
-        // As after a stop, it does not count as empty. A source that waits for it takes nothing.
-        if (staysStopped)
-            destination->queue()->buffer().invalidate();
     }
 
     if (m_compiled.execution == Execution::Preview)
@@ -120,6 +117,8 @@ Result<void> Channel::startPipeline()
     warnOfRedirectedQueues(*this);
     if (m_compiled.crashCounts)
         m_compiled.crashCounts->coverUpTo(QDateTime::currentMSecsSinceEpoch());
+
+    m_awaitedInputs.holdUndelivered();
 
     // Recover before starting the queues, so that queued messages cannot overtake older ones.
     if (auto recovered = recover(); !recovered)

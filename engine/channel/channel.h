@@ -8,6 +8,7 @@
 #include "engine/channel/hosting/source_switch.h"
 #include "engine/channel/monitoring/published_state.h"
 #include "engine/channel/processing_context.h"
+#include "engine/channel/queue/awaited_inputs.h"
 #include "engine/channel/queue/source_queue.h"
 #include "engine/model/monitoring/channel_state.h"
 
@@ -136,6 +137,9 @@ public:
     /// Returns the source queue, which can hold messages even if it is turned off.
     SourceQueue &sourceQueue() { return m_sourceQueue; }
     const SourceQueue &sourceQueue() const { return m_sourceQueue; }
+    /// Returns the inputs whose delivery the source waits for.
+    AwaitedInputs &awaitedInputs() { return m_awaitedInputs; }
+    const AwaitedInputs &awaitedInputs() const { return m_awaitedInputs; }
     /// Makes the queues reload from the store after messages were changed or deleted externally.
     /// Thread-safe.
     void invalidateQueues();
@@ -184,6 +188,7 @@ private:
     CompiledChannel m_compiled;
     StoreOutage m_storeOutage{m_compiled, [this] { interruptIfStopping(); }};
     SourceQueue m_sourceQueue{m_compiled};
+    AwaitedInputs m_awaitedInputs{m_compiled, m_sourceQueue.buffer()};
     PublishedState m_state;
     std::set<MetaDataId> m_keptStopped; ///< Used only by the lifecycle methods.
     std::atomic<Timestamp> m_lastMessageDate = 0;

@@ -10,11 +10,13 @@
 #include "engine/channel/batch.h"
 #include "engine/channel/destination.h"
 #include "engine/channel/faults/crash_counts.h"
+#include "engine/channel/faults/error_events.h"
 #include "engine/channel/faults/unfinished_message.h"
 #include "engine/channel/message_processor.h"
 #include "engine/channel/reprocessing/repair_guard.h"
 #include "engine/channel/reprocessing/stored_content_sender.h"
 #include "engine/channel/response_selector.h"
+#include "engine/channel/spi/size_limit.h"
 #include "engine/channel/warnings/incomplete_input.h"
 
 #include <QDateTime>
@@ -74,6 +76,35 @@ QString senderAddressOf(const RawMessage &raw)
     if (address == raw.sourceMap.cend() || port == raw.sourceMap.cend())
         return {};
     return address.value().toText() + u':' + port.value().toText();
+}
+
+// The content is stored with the error, because its source may have no other copy.
+QString oversizeError(const CompiledChannel &compiled, const RawMessage &raw,
+                      Channel::Admission admission)
+{
+    const QString error = u"The message "_s + exceededSizeText(raw.content.size(), compiled.budget);
+    const bool isFromSource = !raw.trail && !raw.reprocessing
+        && admission != Channel::Admission::Forced;
+    const QString endpoint = isFromSource ? compiled.source->endpoint() : QString();
+    if (endpoint.isEmpty())
+        return error;
+    return u"%1\nThe %2 has got it from %3."_s.arg(error, compiled.config.source.transportName,
+                                                   endpoint);
+}
+
+// Stores input that cannot be fetched again. Returns false if that fails too.
+bool keepAsFailure(const CompiledChannel &compiled, RawMessage input, const Error &refusal)
+{
+    if (!compiled.storage.storeRaw)
+        return false;
+    input.error = u"The source has read this input, but the channel has not processed it: "_s
+        + refusal.message;
+    if (compiled.batching)
+        markAsUnsplit(input);
+    const Result<ConnectorMessage> failed = storeFailedInput(compiled, input);
+    if (failed)
+        publishError(compiled, *failed, ErrorEventType::SourceConnector, input.error);
+    return failed.ok();
 }
 
 QString dispatchThreadName(const CompiledChannel &compiled)
@@ -155,9 +186,10 @@ Result<DispatchResult> Channel::dispatchPayload(RawMessage raw, Admission admiss
     if (raw.trail && raw.trail->defersSync && !m_compiled.storage.durable)
         RETURN_IF_ERROR(m_compiled.storeOutage->outlast(
             haltToken(), [this] { return m_compiled.store->sync(); }));
-    if (!m_compiled.batching) {
+    if (!m_compiled.batching || raw.isWhole) {
         const InputCrashCount crashCount(*this, raw, admission);
         const EnvelopeReport envelope = checksEnvelopes(m_compiled)
+                && raw.content.size() <= m_compiled.budget.inputBytes
             ? EnvelopeScanner::scan(raw.content)
             : EnvelopeReport();
         if (!envelope.cutSegment.isEmpty())
@@ -203,12 +235,13 @@ Result<void> Channel::dispatchSeries(const ConnectorContext::Series &series)
 
 Result<void> Channel::dispatchAll(const ConnectorContext::Fetch &fetch)
 {
-    return dispatchSeries([&fetch](const ConnectorContext::DispatchNext &next) -> Result<void> {
+    return dispatchSeries([&](const ConnectorContext::DispatchNext &next) -> Result<void> {
         ASSIGN_OR_RETURN(std::vector<RawMessage> messages, fetch());
         size_t lost = 0;
         Error why;
         for (RawMessage &message : messages) {
-            if (const auto result = next(std::move(message)); !result) {
+            const Result<DispatchResult> result = next(message);
+            if (!result && !keepAsFailure(m_compiled, std::move(message), result.error())) {
                 ++lost;
                 why = result.error();
             }
@@ -315,6 +348,8 @@ Result<DispatchResult> Channel::dispatch(RawMessage raw, Admission admission,
     if (!raw.reprocessing) // That does not end the silence of the sender.
         m_lastMessageDate = QDateTime::currentMSecsSinceEpoch();
     refuseUnsplitInput(raw);
+    if (raw.content.size() > m_compiled.budget.inputBytes)
+        raw.error = oversizeError(m_compiled, raw, admission);
     const auto processor = std::make_shared<MessageProcessor>(m_compiled, *m_pool, haltToken(),
                                                               crashCount);
     processor->setWhenReceived(repair.additionToFirstCommit());
@@ -386,6 +421,7 @@ DispatchResult Channel::resultForSource(const std::shared_ptr<MessageProcessor> 
     DispatchResult result;
     result.messageId = processor->source().messageId;
     result.sourceStatus = processor->source().status;
+    result.isLeftUnfinished = turn.route == Route::Direct && !processor->checkFinished();
     result.response = processor->response();
     result.merged = [processor] { return processor->mergedMessage(); };
     if (turn.route == Route::Queue)

@@ -423,8 +423,13 @@ FilterTransformer::Verdict FilterTransformer::transform(const QByteArray &conten
                                                         Timings &timings) const
 {
     FilterTransformerInput input = newInput();
-    input.messageView = m_inbound->view(content);
-    if (input.messageView) { // Content that has a view can be serialized.
+    // Steps would make a message with blank values of a Kafka record that has none.
+    input.skipsSteps = content.isEmpty() && input.form != MessageForm::Raw
+        && message.sourceMap.value(u"tombstone"_s).toText() == u"true";
+    input.messageView = input.skipsSteps ? nullptr : m_inbound->view(content);
+    if (input.skipsSteps) {
+        input.message = input.form == MessageForm::Json ? "{}" : "<tombstone/>";
+    } else if (input.messageView) { // Content that has a view can be serialized.
         deferTransformed(message, *m_inbound,
                          [type = m_inbound, content] { return *type->serialize(content); });
     } else {
@@ -458,6 +463,13 @@ FilterTransformer::Verdict FilterTransformer::transform(const QByteArray &conten
         if (outcome.failure->kind != ScriptFailure::Kind::Stopped)
             context.reportError(inFilter ? ErrorEventType::Filter : ErrorEventType::Transformer,
                                 message.processingError);
+        return Verdict::Failed;
+    }
+    if (input.skipsSteps && outcome.value->accepted) {
+        message.setError(ErrorKind::Processing,
+                         u"The record has no value. Filter it out by $('tombstone'), or make a "
+                         "message of it in the preprocessor."_s);
+        context.reportError(ErrorEventType::Serializer, message.processingError);
         return Verdict::Failed;
     }
     warnOfRepeatedKey(message, input);

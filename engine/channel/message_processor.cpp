@@ -20,10 +20,12 @@
 #include "engine/channel/scripts/processing_scripts.h"
 #include "engine/channel/scripts/script_contexts.h"
 #include "engine/channel/spi/decoded_text.h"
+#include "engine/channel/spi/size_limit.h"
 #include "engine/channel/warnings/message_warnings.h"
 #include "engine/channel/warnings/recorded_failure.h"
 #include "engine/model/diagnostics/diagnostic_table.h"
 #include "engine/model/message/run_record.h"
+#include "engine/text/base64.h"
 
 #include <QDateTime>
 #include <QScopeGuard>
@@ -119,6 +121,8 @@ Result<void> MessageProcessor::create(RawMessage raw)
     if (raw.reprocessing && raw.form == ContentForm::Text)
         decodeKeptBytes(raw.content, m_compiled.config.source);
     m_inputError = raw.error;
+    if (m_inputError.isEmpty() && raw.content.size() > m_compiled.budget.inputBytes)
+        m_inputError = u"The message "_s + exceededSizeText(raw.content.size(), m_compiled.budget);
     if (!m_inputError.isEmpty())
         publishError(m_compiled, m_source, ErrorEventType::SourceConnector, m_inputError);
     RETURN_IF_ERROR(extractAttachments(raw));
@@ -232,6 +236,13 @@ Result<void> MessageProcessor::collectAttachments(RawMessage &raw)
 // an error, because the sender's retries would exceed the limit too.
 Result<void> MessageProcessor::extractAttachments(const RawMessage &raw)
 {
+    if (raw.content.size() > m_compiled.budget.inputBytes) { // It is only stored, as an error.
+        m_source.raw = Content{raw.form == ContentForm::Binary ? encodeBase64(raw.content)
+                                                               : raw.content,
+                               m_compiled.sourceInbound->name()};
+        return {};
+    }
+
     const WorkList::Scope running(*m_compiled.work, {ChannelWork::Kind::AttachmentHandler});
     std::optional<Timings::Scope> timed;
     if (m_compiled.config.attachmentHandler.type != u"None")
@@ -254,7 +265,8 @@ Result<void> MessageProcessor::extractAttachments(const RawMessage &raw)
     } else if (!done) { // The whole message is stored, as an error.
         m_inputError = u"Attachment handler: "_s + done.error().message;
         publishError(m_compiled, m_source, ErrorEventType::AttachmentHandler, m_inputError);
-        extracted->content = raw.form == ContentForm::Binary ? raw.content.toBase64() : raw.content;
+        extracted->content = raw.form == ContentForm::Binary ? encodeBase64(raw.content)
+                                                             : raw.content;
     }
     if (!extracted) {
         if (!halted()) {

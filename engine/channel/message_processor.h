@@ -84,6 +84,8 @@ public:
     void storeReplyWarning(const Diagnostic &warning);
     /// Records the delivery of the reply. The caller must wait for the returned commits.
     PendingCommits storeDelivery(const Delivery &delivery);
+    /// Fails with Stopped or Io unless this object has processed the message to its end.
+    Result<void> checkFinished() const;
 
 private:
     Result<MessageId> chooseId() const;
@@ -125,7 +127,6 @@ private:
     bool areChainsComplete() const;
     bool needsSourceCommitted() const;
     bool isSyncLeftToSender() const;
-    Result<void> checkFinished() const;
     std::vector<const ConnectorMessage *> destinationMessages() const; ///< In chain order.
     Message wholeMessage() const;
     std::vector<MetaDataId> destinationSet() const;

@@ -244,7 +244,9 @@ JSValue jsonMessageToScript(JSContext *context, const QByteArray &message)
         return js::toQString(context, value, text) ? text : QString();
     };
     if (JS_IsError(context, error) && textOf("name") == u"SyntaxError") {
-        const QString reason = u"The message cannot be read as JSON: "_s + textOf("message");
+        const QString cause = textOf("message").replace(
+            u"stack overflow"_s, u"it is nested too deeply. The safe limit is 1000 levels"_s);
+        const QString reason = u"The message cannot be read as JSON: "_s + cause;
         JS_SetPropertyStr(context, error, "message", js::newString(context, reason));
     }
     return JS_Throw(context, error.release());
@@ -594,7 +596,7 @@ std::optional<FilterTransformerOutput> QuickJsPool::filterAndTransform(
     }
     if (!input.response)
         host.setPhase("transformer");
-    if (output.accepted && script && script->stepCount > 0
+    if (output.accepted && !input.skipsSteps && script && script->stepCount > 0
         && !runSteps(realm, functions, *script, output))
         return std::nullopt;
     const js::Owned outgoing(context, host.global(input.outboundTemplate ? "tmp" : "msg"));

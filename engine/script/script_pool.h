@@ -95,6 +95,7 @@ struct FilterTransformerInput
     QString *responseStatusText = nullptr;
     std::shared_ptr<const XmlView> messageView = {}; ///< If set, it replaces `message`.
     std::shared_ptr<const XmlView> templateView = {}; ///< If set, it equals `outboundTemplate`.
+    bool skipsSteps = false; ///< Only the filter runs.
 };
 
 /// The result of a filter and transformer run.

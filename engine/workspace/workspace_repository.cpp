@@ -191,6 +191,7 @@ ScriptLimits WorkspaceRepository::scriptLimits() const
     limits.timeout = std::chrono::seconds(now.scriptSeconds);
     limits.memoryBytes = size_t(now.scriptMegabytes) << 20;
     limits.message.memoryBytes = qint64(now.messageMegabytes) << 20;
+    limits.message.inputBytes = qint64(now.messageSizeMegabytes) << 20;
     limits.message.processorTime = std::chrono::seconds(now.messageSeconds);
     limits.access.setUpdater([this](ScriptAccess &access) {
         if (access.pathMap().isConfined())

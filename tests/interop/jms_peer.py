@@ -38,6 +38,7 @@ class ScriptedBroker(Broker, MessagingHandler):
             [],
             threading.Event(),
         )
+        self.settled = 0
         threading.Thread(target=Container(self).run, daemon=True).start()
         assert self.is_listening.wait(60)
 
@@ -58,6 +59,9 @@ class ScriptedBroker(Broker, MessagingHandler):
         event.link.source.copy(event.link.remote_source)
         event.link.target.copy(event.link.remote_target)
         self.addresses.append(event.link.source.address or event.link.target.address)
+
+    def on_settled(self, event):
+        self.settled += 1
 
     def on_connection_closing(self, event):
         self.endings.append("closed")
@@ -117,16 +121,17 @@ def listener_holds_what_the_channel_does_not_take(box):
 
 
 @check
-def listener_holds_an_oversized_message(box):
+def listener_leaves_an_oversized_message_with_the_broker(box):
     broker = ScriptedBroker(box, ["x" * 300_000, "next"])
     box.serve(
         box.channel("in", listener(broker, "in", reconnectIntervalMillis=50)),
         options=["--max-frame-bytes", "1000"],
     )
-    until(lambda: "cannot receive" in (box.data / "serve.log").read_text(), "the error")
+    box.wait_for("in", error=1, sent=1)
+    assert "limit of 1000 bytes" in str(box.engine.messages("in")[0])
     box.engine.stop()
     expect(until(lambda: broker.endings, "the end of the connection")[0], "closed")
-    expect(broker.bodies, ["next"])
+    expect(broker.settled, 1)
 
 
 @check

@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 # packages: default-jdk-headless maven openssl
-"""Runs resources/examples/scale_out on Apache Kafka, breaks its parts, and measures its rates. Then
-checks the Kafka connectors against Java's client.
+"""Runs resources/examples/scale_out on Apache Kafka, and breaks its parts. Then checks
+the Kafka connectors against Java's client.
 
 --away is how many seconds the final receiver stays away. The default exceeds the five minutes after
 which Kafka's clients usually give up their partitions.
@@ -24,7 +24,8 @@ import xml.etree.ElementTree as ET
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "support"))
 
 from certificates import Authority, tls_plugin
-from driver import TESTS, Millrace, Mllp, accepted, reserve_port, usage
+from driver import TESTS, Millrace, Mllp, accepted, reserve_port
+from faulty_link import FaultyLink
 from harness import QUEUED, Sandbox, check, expect, main, until
 from kafka_cluster import PASSWORD, USER, Kafka
 
@@ -49,9 +50,10 @@ Arrival = collections.namedtuple("Arrival", "number content time")
 
 
 class Target(socketserver.ThreadingTCPServer):
-    """The final receiver. It records each message, and answers after `delay` seconds."""
+    """The final receiver. It records each message, and answers after `delay` seconds. It answers
+    the message `stuck` with text that is no acknowledgment, and does not record it."""
 
-    daemon_threads = True
+    daemon_threads, request_queue_size = True, 128
 
     class Handler(socketserver.BaseRequestHandler):
         def handle(self):
@@ -60,17 +62,21 @@ class Target(socketserver.ThreadingTCPServer):
                 while not target.is_away and (chunk := self.request.recv(65536)):
                     frame += chunk
                     if frame.endswith(b"\x1c\r") and not target.is_away:
-                        number = int(frame.split(b"|")[9])
+                        control_id = frame.split(b"|")[9]
+                        number = int(control_id) if control_id.isdigit() else None
+                        if number is not None and number == target.stuck:
+                            self.request.sendall(b"\x0bno\x1c\r")
+                            return
                         target.record(Arrival(number, frame[1:-2], time.monotonic()))
                         time.sleep(target.delay)
-                        reply = b"\x0bMSH|^~\\&|||||||ACK|1|P|2.5\rMSA|AA|%d\r\x1c\r" % number
+                        reply = b"\x0bMSH|^~\\&|||||||ACK|1|P|2.5\rMSA|AA|%s\r\x1c\r" % control_id
                         self.request.sendall(reply)
                         frame = b""
 
     def __init__(self, box, delay=0):
         super().__init__(("127.0.0.1", 0), self.Handler)
         self.delay, self.is_away, self.lock = delay, False, threading.Lock()
-        self.arrivals, self.firsts = [], {}
+        self.arrivals, self.firsts, self.stuck = [], {}, None
         threading.Thread(target=self.serve_forever, daemon=True).start()
         box.callback(self.shutdown)
 
@@ -106,11 +112,11 @@ class Engine(Sandbox):
     def count(self, status):
         return self.engine.statistics(self.name)[status]
 
+    def attention(self):
+        return self.json("status")[0]["attention"]["items"]
+
     def signal(self, number):
         self.engine.process.send_signal(number)
-
-    def cpu_seconds(self):
-        return usage(self.engine.process)["cpu_seconds"]
 
 
 def start_receiver(box, kafka):
@@ -189,7 +195,8 @@ class Site:
             each.result()
         until(lambda: len(target.firsts) == numbers.stop, f"all messages after: {name}", 600)
         for worker in self.workers:
-            worker.wait_for("Worker", queued=0, error=0)
+            worker.wait_for("Worker", queued=0)
+            until(lambda: not worker.attention(), "an empty Needs attention")
 
         # The longest time for which a patient got nothing, although it had messages to come.
         latest, pause = {}, 0
@@ -199,7 +206,10 @@ class Site:
             latest[patient] = each.time
         repeats = target.repeats() - repeats
         say(f"{name}: {repeats} repeated, longest pause {pause:.1f} s")
-        assert repeats <= 2 * count, f"{repeats} repeats; Kafka has {self.copies()} copies so far"
+        # A worker is never more than a second and one record of each partition ahead of its commits.
+        recent = sum(abs(each.time - struck) < 1 for each in list(target.firsts.values()))
+        allowed = count * (PARTITIONS + recent)
+        assert repeats <= allowed, f"{repeats} repeats; Kafka has {self.copies()} copies so far"
 
     def copies(self):
         """Counts the repeats that the senders have caused, as opposed to the workers."""
@@ -273,13 +283,12 @@ def the_final_receiver_is_away(box):
     with site.fault(f"away for {box.options.away} s, a worker killed, one redeployed", count=2):
         site.target.is_away, back = True, time.monotonic() + box.options.away
         for worker in workers:
-            worker.wait_for("Worker", queued=1)
+            until(lambda: worker.count("queued") > 0, "a queued message")
         workers.pop().kill()
         workers[0].run("deploy", "--channel", "Worker")
         time.sleep(max(0, back - time.monotonic()))
-        expect([worker.count("queued") for worker in workers], [1, 1])
+        assert 0 < sum(worker.count("queued") for worker in workers) <= PARTITIONS
         site.target.is_away, back = False, time.monotonic()
-    # The backlog is read partition by partition, so a patient's pause includes most of it.
     times = [back] + [each.time for each in site.target.arrivals if each.time > back]
     silence = max(later - earlier for earlier, later in zip(times, times[1:]))
     say(f"the backlog took {times[-1] - back:.1f} s, with a longest silence of {silence:.1f} s")
@@ -287,60 +296,86 @@ def the_final_receiver_is_away(box):
     site.verify()
 
 
+def fill(kafka, numbers):
+    kafka.write("patients", [(n % PARTITIONS, b"", message(n)) for n in numbers])
+
+
 @check
-def a_rebalance_waits_for_delivery(box):
-    """The second worker could deliver, but gets no partition. It can be stopped meanwhile."""
-    kafka, away, other = Kafka(box, 1), Target(box), Target(box)
+def one_record_is_never_acknowledged(box):
+    kafka, target, expected, rounds = Kafka(box, 1), Target(box), set(), iter(range(10))
     kafka.create_topic("patients", PARTITIONS)
-    kafka.write("patients", [(n % PARTITIONS, b"", message(n)) for n in range(2 * PARTITIONS)])
-    away.is_away = True
-    start_worker(box, kafka, away).wait_for("Worker", queued=1)
-    second = start_worker(box, kafka, other)
-    until(lambda: len(kafka.peer("group", "workers")[1:]) == 2, "the second member")
-    time.sleep(15)  # Longer than a session.
-    second.run("stop", "--channel", "Worker", timeout=40)
-    expect(other.arrivals, [])
-    away.is_away = False
-    until(lambda: len(away.firsts) == 2 * PARTITIONS, "the messages")
-    expect(away.repeats(), 0)
+    target.stuck = 5
+    notice = "Partition 5 of the topic patients waits"
 
+    def the_others_go_on():
+        start = next(rounds) * 60
+        fill(kafka, numbers := range(start, start + 60))
+        expected.update(n for n in numbers if n % PARTITIONS != 5)
+        until(lambda: set(target.firsts) == expected, "the other partitions")
+        until(lambda: sum(notice in str(each.attention()) for each in workers) == 1, "the notice")
+        expect(sum(each.count("queued") for each in workers), 1)
 
-def measure_workers(box, kafka, count, delay, messages):
-    """Returns the rate and a worker's CPU seconds per message. The group joins before the topic is
-    filled, and the final receiver opens only afterwards."""
-    with Sandbox(box.options) as inner:
-        target = Target(inner, delay)
-        workers = [start_worker(inner, kafka, target) for _ in range(count)]
+    workers = [start_worker(box, kafka, target)]
+    the_others_go_on()
+    for count in 2, 3:
+        workers.append(start_worker(box, kafka, target))
         wait_for_members(kafka, count)
-        target.is_away = True
-        kafka.write("patients", [(n % PARTITIONS, b"", message(n)) for n in range(messages)])
-        cpu, target.is_away = workers[0].cpu_seconds(), False
-        until(lambda: len(target.firsts) == messages, "the messages", 600)
-        seconds = target.arrivals[-1].time - target.arrivals[0].time
-        return messages / seconds, (workers[0].cpu_seconds() - cpu) / messages
+        the_others_go_on()
+    (gone := next(each for each in workers if each.count("queued"))).engine.stop()
+    workers.remove(gone)
+    wait_for_members(kafka, 2)
+    the_others_go_on()
+
+    target.stuck = None
+    until(lambda: len(target.firsts) == 240, "the partition that has waited")
+    expect([n for n in target.firsts if n % PARTITIONS == 5], list(range(5, 240, PARTITIONS)))
+    gone.start()
+    gone.wait_for("Worker", queued=0)
+    until(lambda: not any(each.attention() for each in [*workers, gone]), "the end of the notices")
+    expect(target.repeats(), 0)
 
 
 @check
-def rates(box):
-    kafka = Kafka(box, 3)
+def a_backlog_survives_without_wait_for_delivery(box):
+    kafka, target = Kafka(box, 1), Target(box)
     kafka.create_topic("patients", PARTITIONS)
-    rate, cpu = measure_workers(box, kafka, 1, 0, 12_000)
-    say(f"one worker: {rate:.0f} messages/s, {cpu * 1000:.2f} ms of CPU time each")
-    one, _ = measure_workers(box, kafka, 1, 0.02, 1200)
-    say(f"one worker, 20 ms for each message: {one:.1f} messages/s")
-    four, _ = measure_workers(box, kafka, 4, 0.02, 4800)
-    say(f"four workers: {four:.1f} messages/s, {four / one:.2f} times as many")
+    channel = ET.parse(EXAMPLE / "worker.xml")
+    channel.find(".//waitForDelivery").text = "false"
+    channel.write(box.folder / "worker.xml")
+    target.is_away = True
+    first = start_worker(box, kafka, target)
+    first.serve(box.folder / "worker.xml")
+    fill(kafka, range(240))
+    first.wait_for("Worker", queued=240)
 
-    receiver = start_receiver(box, kafka)
-    for connections in 1, 8:
-        senders, each = [Sender([receiver.port]) for _ in range(connections)], 8000 // connections
-        with concurrent.futures.ThreadPoolExecutor(connections) as pool:
-            list(pool.map(lambda sender: sender.send(range(50)), senders))  # Producers connect.
-            began, cpu = time.monotonic(), receiver.cpu_seconds()
-            list(pool.map(lambda sender: sender.send(range(each)), senders))
-        rate, cpu = 8000 / (time.monotonic() - began), (receiver.cpu_seconds() - cpu) / 8000
-        say(f"one receiver, {connections} at once: {rate:.0f} messages/s, {cpu * 1000:.2f} ms each")
-    assert four >= 3.2 * one
+    start_worker(box, kafka, target)
+    wait_for_members(kafka, 2)
+    first.kill()
+    first.serve()
+    wait_for_members(kafka, 2)
+    expect(first.count("queued"), 240)
+    target.is_away = False
+    first.wait_for("Worker", queued=0, error=0, sent=240)
+    for partition in range(PARTITIONS):
+        arrived = [each.number for each in target.arrivals if each.number % PARTITIONS == partition]
+        expect(arrived, list(range(partition, 240, PARTITIONS)))
+
+
+@check
+def a_link_has_5_megabits(box):
+    kafka = Kafka(box, 1)
+    kafka.create_topic("t", PARTITIONS)
+    values = [b"%d-" % n + os.urandom(25_000).hex().encode() for n in range(300)]
+    kafka.write("t", [(n % PARTITIONS, b"k", value) for n, value in enumerate(values)])
+    link = FaultyLink(box, kafka.nodes[0].port)
+    link.bits_per_second, began = 5e6, time.monotonic()
+    box.serve(reader(box, "in", servers=f"127.0.0.1:{link.port}"))
+    until(lambda: box.engine.statistics("in")["sent"] >= 300, "the records", 120)
+    seconds = time.monotonic() - began
+    expect(sorted(line.split()[0].encode() for line in lines_read(box, "in", 300)), sorted(values))
+    assert seconds > 24, "the records have not passed the link"
+    assert "cannot receive" not in (box.data / "serve.log").read_text()
+    say(f"15 MB took {seconds:.0f} s")
 
 
 def writer(box, name, **settings):

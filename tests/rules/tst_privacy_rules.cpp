@@ -73,10 +73,10 @@ private Q_SLOTS:
             "global_script.cpp: script", // Its name.
             "global_script.cpp: warning.text()", // A warning, which quotes no content.
             "incomplete_input.cpp: warning", // A trailer's name and two counts.
-            "kafka_listener.cpp: record", // Only its topic, partition and offset.
             "name_values.cpp: @.arg(table)", // The name of a setting, such as "headers".
             "natives.cpp: text", // What a script asks to log.
             "partial_write.cpp: offset", // A position in a file.
+            "record_intake.cpp: record", // Only its topic, partition and offset.
             "recovery.cpp: interruptedBy", // One of two literals.
             "revocation.cpp: problem", // About a CRL or responder, before any message is exchanged.
             "revocation.cpp: source", // "CRL" or "OCSP".

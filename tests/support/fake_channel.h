@@ -54,15 +54,9 @@ private:
             return m_fake.dispatchStream(std::move(envelope), payload, options);
         }
         void forgetInput(const QString &) override {}
-        void rememberInput(const QString &) override {}
-        Result<bool> remembersInput(const QString &) override { return false; }
         Result<void> dispatchAll(const Fetch &) override { return needsRealChannel(); }
         Result<void> dispatchSeries(const Series &) override { return needsRealChannel(); }
         Result<void> storeAsError(const RawMessage &) override { return needsRealChannel(); }
-        bool waitForQueues(std::chrono::steady_clock::time_point, const std::stop_token &) override
-        {
-            return true;
-        }
         std::stop_token haltToken() const override { return {}; }
         Splitting splitting() const override
         {

@@ -23,6 +23,7 @@ class FaultyLink:
         self.box, self.target, self.lock = box, target, threading.Lock()
         self.port = self.listen(target)
         self.frozen = []
+        self.bits_per_second, self.busy_until = None, 0  # For all replies together.
         self.arm(None, 0)
 
     def arm(self, fault, block):
@@ -53,6 +54,15 @@ class FaultyLink:
                 return None
             self.struck_at = time.monotonic()
             return self.fault
+
+    def throttle(self, size):
+        """Waits until `size` bytes have passed a link of `bits_per_second`, if that is set."""
+        if not self.bits_per_second:
+            return
+        with self.lock:
+            start = max(self.busy_until, time.monotonic())
+            end = self.busy_until = start + 8 * size / self.bits_per_second
+        time.sleep(max(0, end - time.monotonic()))
 
     def readdress(self, reply):
         """Replaces the server's own ports where FTP and Kafka announce them."""
@@ -92,6 +102,8 @@ class FaultyLink:
             descriptor = poller.poll()[0][0]
             source, sink = others[descriptor]
             if data := source.recv(65536):
+                if source is server:
+                    self.throttle(len(data))
                 sink.sendall(self.readdress(data) if source is server else data)
                 if fault := self.count():
                     return fault

@@ -8,7 +8,6 @@
 #include "engine/channel/channel.h"
 #include "engine/channel/destination.h"
 #include "engine/channel/faults/error_events.h"
-#include "engine/channel/queue/destination_queue.h"
 #include "engine/channel/scripts/script_contexts.h"
 #include "engine/channel/warnings/message_warnings.h"
 #include "engine/channel/warnings/recorded_failure.h"
@@ -87,25 +86,6 @@ void ChannelConnectorContext::forgetInput(const QString &inputId)
     forgetBatchPosition(channel().compiled(), inputId);
 }
 
-void ChannelConnectorContext::rememberInput(const QString &inputId)
-{
-    const CompiledChannel &compiled = channel().compiled();
-    WriteBatch batch(compiled.config.id, StorageSettings{});
-    batch.storeBatchPosition({.firstId = 0, .inputId = inputId});
-    if (const auto stored = compiled.store->commit(std::move(batch), Durability::Durable); !stored)
-        Log::warning("channel", u"An input may be processed again after a restart"_s,
-                     {{"channel", compiled.config.name}, Log::reason(stored.error())});
-}
-
-Result<bool> ChannelConnectorContext::remembersInput(const QString &inputId)
-{
-    const CompiledChannel &compiled = channel().compiled();
-    const auto stored = compiled.store->openReader()->batchPosition(compiled.config.id, inputId);
-    if (!stored)
-        return Error{ErrorCode::Io, stored.error().message};
-    return stored->has_value();
-}
-
 Result<void> ChannelConnectorContext::dispatchAll(const Fetch &fetch)
 {
     return channel().dispatchAll(fetch);
@@ -129,16 +109,9 @@ Result<void> ChannelConnectorContext::storeAsError(const RawMessage &input)
     return {};
 }
 
-// The source queue comes first, because its messages go on to the others.
-bool ChannelConnectorContext::waitForQueues(std::chrono::steady_clock::time_point deadline,
-                                            const std::stop_token &stop)
+DeliveryWatch *ChannelConnectorContext::deliveryWatch()
 {
-    const auto isEmptied = [&](const std::unique_ptr<Destination> &destination) {
-        return !destination->queue()
-            || destination->queue()->buffer().waitUntilEmpty(deadline, stop);
-    };
-    return channel().sourceQueue().buffer().waitUntilEmpty(deadline, stop)
-        && std::ranges::all_of(channel().compiled().destinations, isEmptied);
+    return &channel().awaitedInputs();
 }
 
 std::stop_token ChannelConnectorContext::haltToken() const

@@ -33,13 +33,10 @@ public:
     Result<DispatchResult> dispatchStream(RawMessage envelope, ByteSource &payload,
                                           const StreamOptions &options) override;
     void forgetInput(const QString &inputId) override;
-    void rememberInput(const QString &inputId) override;
-    Result<bool> remembersInput(const QString &inputId) override;
     Result<void> dispatchAll(const Fetch &fetch) override;
     Result<void> dispatchSeries(const Series &series) override;
     Result<void> storeAsError(const RawMessage &input) override;
-    bool waitForQueues(std::chrono::steady_clock::time_point deadline,
-                       const std::stop_token &stop) override;
+    DeliveryWatch *deliveryWatch() override;
     std::stop_token haltToken() const override;
     Splitting splitting() const override;
     Result<std::vector<RawMessage>> runSourceScript(const QByteArray &key) override;

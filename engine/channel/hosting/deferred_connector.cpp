@@ -179,6 +179,12 @@ public:
         return (*instance)->connector->respondToRecovered(response, message, halted);
     }
 
+    bool awaitsDelivery() override
+    {
+        const auto instance = resolve();
+        return instance && (*instance)->connector->awaitsDelivery();
+    }
+
     Result<void> pollOnRequest(const std::stop_token &stop) override
     {
         const auto instance = current();

@@ -2,6 +2,7 @@
 #include "engine/channel/queue/queue_buffer.h"
 
 #include "engine/base/check.h"
+#include "engine/model/message/run_record.h"
 
 #include <algorithm>
 
@@ -72,6 +73,10 @@ void QueueBuffer::add(ConnectorMessage message)
         Bucket &bucket = m_buckets[size_t(number)];
         m_highest = std::max(m_highest, place);
         endWithdrawal(id);
+        if (m_held.contains(id) && runOf(message).replaces.empty())
+            return;
+        if (m_held.erase(id) > 0 && m_isReading)
+            m_gone.insert(id);
         if (isInMemory(id, place))
             return; // A page read after the commit already contained it.
         if (bucket.covers(place)) {
@@ -158,7 +163,7 @@ void QueueBuffer::requeue(ConnectorMessage message)
             if (bucket.roundEnd == 0)
                 bucket.roundEnd = m_highest;
         }
-        if (m_withdrawn.contains(id)) {
+        if (isKeptOut(id)) {
             if (m_isReading)
                 m_gone.insert(id);
         } else if (bucket.covers(place)) {
@@ -179,8 +184,8 @@ bool QueueBuffer::waitHolding(MessageId messageId, std::stop_token stop,
                               std::chrono::milliseconds duration)
 {
     std::unique_lock lock(m_mutex);
-    const bool isWithdrawn = m_changed.wait_for(
-        lock, stop, duration, [this, messageId] { return m_withdrawn.contains(messageId); });
+    const bool isWithdrawn = m_changed.wait_for(lock, stop, duration,
+                                                [this, messageId] { return isKeptOut(messageId); });
     return !isWithdrawn && !stop.stop_requested();
 }
 
@@ -209,12 +214,7 @@ bool QueueBuffer::withdraw(MessageId messageId, std::stop_token stop)
 {
     std::unique_lock lock(m_mutex);
     m_withdrawn.insert(messageId);
-    for (Bucket &bucket : m_buckets) {
-        const auto found = std::ranges::find(bucket.waiting, messageId,
-                                             [](const auto &row) { return row.second.messageId; });
-        if (found != bucket.waiting.end())
-            erase(bucket, found);
-    }
+    unbuffer(messageId);
     m_changed.notify_all();
     return m_changed.wait(lock, stop, [this, messageId] { return !m_taken.contains(messageId); });
 }
@@ -222,13 +222,41 @@ bool QueueBuffer::withdraw(MessageId messageId, std::stop_token stop)
 bool QueueBuffer::isWithdrawn(MessageId messageId) const
 {
     const std::lock_guard lock(m_mutex);
-    return m_withdrawn.contains(messageId);
+    return isKeptOut(messageId);
 }
 
 void QueueBuffer::readmit(MessageId messageId)
 {
     const std::lock_guard lock(m_mutex);
     endWithdrawal(messageId);
+}
+
+bool QueueBuffer::hold(std::span<const MessageId> messageIds, std::stop_token stop)
+{
+    std::unique_lock lock(m_mutex);
+    for (const MessageId id : messageIds) {
+        m_held.insert(id);
+        unbuffer(id);
+    }
+    m_changed.notify_all();
+    return m_changed.wait(lock, stop, [&] {
+        return std::ranges::none_of(messageIds,
+                                    [this](MessageId id) { return m_taken.contains(id); });
+    });
+}
+
+void QueueBuffer::release(std::span<const MessageId> messageIds)
+{
+    {
+        const std::lock_guard lock(m_mutex);
+        size_t released = 0;
+        for (const MessageId id : messageIds)
+            released += m_held.erase(id);
+        if (released == 0)
+            return;
+        forgetAll();
+    }
+    m_changed.notify_all();
 }
 
 bool QueueBuffer::pause(std::stop_token stop)
@@ -274,9 +302,20 @@ bool QueueBuffer::waitUntilEmpty(std::chrono::steady_clock::time_point deadline,
     return m_changed.wait_until(lock, stop, deadline, [this] { return isDrained(); });
 }
 
+bool QueueBuffer::waitUntilAbsent(MessageId messageId,
+                                  std::chrono::steady_clock::time_point deadline,
+                                  std::stop_token stop)
+{
+    std::unique_lock lock(m_mutex);
+    return m_changed.wait_until(lock, stop, deadline, [this, messageId] {
+        return !isInMemory(messageId, messageId * queuePlacesPerId) && !isKeptOut(messageId)
+            && !m_setAside.contains(messageId) && !m_isPaused && hasAllRows();
+    });
+}
+
 bool QueueBuffer::isDrained() const
 {
-    return !m_isPaused && m_taken.empty() && waitingCount() == 0 && hasAllRows();
+    return !m_isPaused && m_held.empty() && m_taken.empty() && waitingCount() == 0 && hasAllRows();
 }
 
 int QueueBuffer::bucketOf(const ConnectorMessage &message) const
@@ -290,6 +329,16 @@ bool QueueBuffer::isInMemory(MessageId id, QueuePlace place) const
     return m_taken.contains(id)
         || std::any_of(m_buckets.begin(), m_buckets.end(),
                        [place](const Bucket &bucket) { return bucket.waiting.contains(place); });
+}
+
+void QueueBuffer::unbuffer(MessageId id)
+{
+    for (Bucket &bucket : m_buckets) {
+        const auto found = std::ranges::find(bucket.waiting, id,
+                                             [](const auto &row) { return row.second.messageId; });
+        if (found != bucket.waiting.end())
+            erase(bucket, found);
+    }
 }
 
 void QueueBuffer::endWithdrawal(MessageId id)
@@ -429,8 +478,8 @@ void QueueBuffer::merge(std::vector<Row> rows, QueuePlace after)
         const QueuePlace place = row.message.placeInQueue();
         Bucket &bucket = m_buckets[size_t(row.bucket)];
         m_highest = std::max(m_highest, place);
-        if (!bucket.covers(place) || isInMemory(id, place) || m_gone.contains(id)
-            || m_withdrawn.contains(id) || m_setAside.contains(id))
+        if (!bucket.covers(place) || isInMemory(id, place) || m_gone.contains(id) || isKeptOut(id)
+            || m_setAside.contains(id))
             continue;
         m_unloadedCount = std::max<qint64>(0, m_unloadedCount - 1);
         put(bucket, std::move(row.message));
@@ -440,7 +489,7 @@ void QueueBuffer::merge(std::vector<Row> rows, QueuePlace after)
     // again from there.
     for (const auto &[id, place, number] : m_late) {
         Bucket &bucket = m_buckets[size_t(number)];
-        if (bucket.covers(place) && !isInMemory(id, place) && !m_withdrawn.contains(id))
+        if (bucket.covers(place) && !isInMemory(id, place) && !isKeptOut(id))
             forgetFrom(bucket, place);
     }
 

@@ -13,6 +13,7 @@
 #include <mutex>
 #include <optional>
 #include <set>
+#include <span>
 #include <stop_token>
 #include <vector>
 
@@ -109,10 +110,16 @@ public:
     /// Stops handing out a message that is about to be overwritten, and blocks until no thread
     /// holds it. Returns false if `stop` is requested first.
     bool withdraw(MessageId messageId, std::stop_token stop);
-    /// Returns whether the holder of a message should release it for withdraw().
+    /// Returns whether the holder of a message should release it for withdraw() or hold().
     bool isWithdrawn(MessageId messageId) const;
     /// Ends a withdrawal. Adding the message again also ends it.
     void readmit(MessageId messageId);
+
+    /// Like withdraw(), but lasts until release(), also for messages that are added later. Only a
+    /// repair ends it earlier. The queue does not count as empty meanwhile.
+    bool hold(std::span<const MessageId> messageIds, std::stop_token stop);
+    /// Hands out held messages again, in their order.
+    void release(std::span<const MessageId> messageIds);
 
     /// Stops handing out messages until resume(). The queue does not count as empty meanwhile. If
     /// it is paused already, this first waits for that to end. Returns false, without pausing, if
@@ -131,6 +138,10 @@ public:
     /// Blocks until isEmpty() is true. Returns false if `deadline` passes or `stop` is requested
     /// first.
     bool waitUntilEmpty(std::chrono::steady_clock::time_point deadline, std::stop_token stop = {});
+    /// Blocks until a message is known not to be in the queue. That is not known while rows are
+    /// only in the database. Returns false if `deadline` passes or `stop` is requested first.
+    bool waitUntilAbsent(MessageId messageId, std::chrono::steady_clock::time_point deadline,
+                         std::stop_token stop);
 
 private:
     /// Greater than any place; means that no row is missing.
@@ -167,6 +178,8 @@ private:
     int bucketOf(const ConnectorMessage &message) const;
     // These require m_mutex.
     bool isInMemory(MessageId id, QueuePlace place) const;
+    bool isKeptOut(MessageId id) const { return m_withdrawn.contains(id) || m_held.contains(id); }
+    void unbuffer(MessageId id);
     void endWithdrawal(MessageId id);
     Waiting::iterator next(Bucket &bucket) const;
     bool hasUnreadRows(const Bucket &bucket) const;
@@ -193,6 +206,7 @@ private:
     std::vector<Bucket> m_buckets;
     std::set<MessageId> m_taken;
     std::set<MessageId> m_withdrawn;
+    std::set<MessageId> m_held;
     std::set<MessageId> m_setAside;
     bool m_isPaused = false;
     qint64 m_unloadedCount = 0; ///< Rows that are only in the database.

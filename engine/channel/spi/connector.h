@@ -66,6 +66,9 @@ public:
     }
     /// Returns false if all messages come from other channels or the user. Thread-safe.
     virtual bool hasOwnInput() const { return true; }
+    /// Returns whether it takes over the inputs that DeliveryWatch holds. The channel then holds
+    /// the undelivered ones when it starts. Called before start().
+    virtual bool awaitsDelivery() { return false; }
 };
 
 /// A connector that sends messages. The channel takes care of templates, retries, queueing and

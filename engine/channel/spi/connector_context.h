@@ -21,6 +21,7 @@
 
 namespace millrace {
 
+class DeliveryWatch;
 class InFlightBudget;
 class Spool;
 
@@ -116,11 +117,6 @@ public:
                                                           const EarlyReply &early);
     /// Discards the progress stored for StreamOptions::inputId. A failure is logged.
     virtual void forgetInput(const QString &inputId) = 0;
-    /// Stores until forgetInput() that the channel has an input which the source could not confirm,
-    /// and so will get again. Blocks; a failure is logged.
-    virtual void rememberInput(const QString &inputId) = 0;
-    /// Returns whether rememberInput() was called, also before a restart. Blocks. Fails with Io.
-    virtual Result<bool> remembersInput(const QString &inputId) = 0;
     /// Produces messages that cannot be fetched a second time.
     using Fetch = std::function<Result<std::vector<RawMessage>>()>;
     /// Calls `fetch` and dispatches all of its messages, without replies, even if one fails or the
@@ -140,11 +136,8 @@ public:
     /// `input.error`, and raises an error event. It is not split, and no script runs. Fails with
     /// the store's error.
     virtual Result<void> storeAsError(const RawMessage &input) = 0;
-    /// Blocks until no message waits in the channel's source queue or its destinations' queues. A
-    /// queue that has been stopped does not count as empty. Returns false if `deadline` passes or
-    /// `stop` is requested first.
-    virtual bool waitForQueues(std::chrono::steady_clock::time_point deadline,
-                               const std::stop_token &stop) = 0;
+    /// Returns the channel's watch, which lives as long as this context. Null without a channel.
+    virtual DeliveryWatch *deliveryWatch() { return nullptr; }
     /// Returns a token that is triggered by a halt, but not by a stop. Valid until the next start.
     virtual std::stop_token haltToken() const = 0;
     virtual Splitting splitting() const = 0;

@@ -22,6 +22,7 @@ class DispatchResult
 public:
     MessageId messageId = 0; ///< 0 if the payload held no message.
     MessageStatus sourceStatus = MessageStatus::Received;
+    bool isLeftUnfinished = false; ///< Its processing has broken off, and is left to recovery.
     std::optional<Response> response; ///< The reply to send, if any.
     /// Call this once after trying to send the reply, with an empty string on success.
     std::function<void(const QString &deliveryError)> delivered;
@@ -59,7 +60,7 @@ struct EarlyReply
 struct StreamOptions
 {
     BatchOrigin origin = BatchOrigin::Payload;
-    qint64 maxMessageBytes = 0; ///< A longer message fails the batch; 0 means no limit.
+    qint64 maxMessageBytes = 0; ///< A longer message fails the batch; 0 means the engine's limit.
     /// Called on the dispatching thread with the message that answers the batch, once the whole
     /// batch is dispatched. If it is null, the dispatch returns that message's result instead.
     std::function<void(const DispatchResult &)> reply = {};
@@ -68,6 +69,8 @@ struct StreamOptions
     QString inputId = {};
     /// Called on the dispatching thread for each message whose response has the status ERROR.
     std::function<void()> onErrorResponse = {};
+    /// Called on the dispatching thread for each message that it has stored.
+    std::function<void(const DispatchResult &)> onDispatched = {};
     EarlyReply earlyReply = {};
     /// Called on the dispatching thread after each message is split off, with the size of those
     /// that are in memory.

@@ -113,7 +113,7 @@ Result<void> recordInputFailure(const CompiledChannel &compiled, RawMessage inpu
     }
 
     if (!input.content.isEmpty())
-        input.sourceMap.insert(unsplitInputKey, true);
+        markAsUnsplit(input);
     ASSIGN_OR_RETURN(const ConnectorMessage failed, storeFailedInput(compiled, input));
     publishError(compiled, failed, ErrorEventType::SourceConnector, input.error);
     logFailure(compiled, failed, input.error);
@@ -133,6 +133,11 @@ void recordWrongCounts(const CompiledChannel &compiled, const ValueMap &sourceMa
                         Log::reason(stored.error())});
         }
     }
+}
+
+void markAsUnsplit(RawMessage &input)
+{
+    input.sourceMap.insert(unsplitInputKey, true);
 }
 
 void refuseUnsplitInput(RawMessage &raw)

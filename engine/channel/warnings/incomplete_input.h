@@ -36,4 +36,7 @@ void recordWrongCounts(const CompiledChannel &compiled, const ValueMap &sourceMa
 /// one message.
 void refuseUnsplitInput(RawMessage &raw);
 
+/// Makes refuseUnsplitInput() refuse the message that is stored for `input`.
+void markAsUnsplit(RawMessage &input);
+
 } // namespace millrace

@@ -42,7 +42,9 @@ Diagnostics inputWarnings(const RawMessage &raw, const QStringList &mappedTitles
             warnings += warning;
     }
 
-    if (raw.content.isEmpty() && raw.attachments.empty() && !isRequestWithoutBody(raw))
+    const bool isMeantToBeEmpty = raw.content.isEmpty()
+        && (isRequestWithoutBody(raw) || raw.sourceMap.value(u"tombstone"_s).toText() == u"true");
+    if (raw.content.isEmpty() && raw.attachments.empty() && !isMeantToBeEmpty)
         warnings += isRequestWithForm(raw) ? emptyFormWarning(raw)
                                            : diagnostic("empty-message"_code);
 

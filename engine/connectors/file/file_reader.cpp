@@ -5,6 +5,7 @@
 #include "engine/base/literals.h"
 #include "engine/base/log.h"
 #include "engine/channel/spi/decoded_text.h"
+#include "engine/channel/spi/size_limit.h"
 #include "engine/channel/spi/streamed_attachments.h"
 #include "engine/connectors/file/file_properties.h"
 #include "engine/connectors/file/local_file_system.h"
@@ -35,7 +36,6 @@ namespace {
 
 constexpr char fileLogger[] = "connector.file";
 // A larger file cannot be one message.
-constexpr qint64 largestMessage = std::numeric_limits<qint32>::max();
 
 FileReadiness::Moment currentMoment()
 {
@@ -838,7 +838,15 @@ Result<void> FileReader::process(const FoundFile &file, const ValueMap &sourceMa
 Result<const AfterProcessingAction *> FileReader::takeWhole(const FoundFile &file,
                                                             const ValueMap &sourceMap)
 {
-    Result<QByteArray> content = read(file);
+    if (const BudgetLimits &limits = context().limits().message;
+        file.state.size > limits.inputBytes) {
+        failed(file,
+               u"it is left where it is, because it "_s
+                   + exceededSizeText(file.state.size, limits));
+        return nullptr;
+    }
+
+    Result<QByteArray> content = m_files->read(file.path(), file.state);
     if (!content)
         return unreadable(file, content.error());
     RawMessage message;
@@ -989,21 +997,15 @@ Result<const AfterProcessingAction *> FileReader::refused(const FoundFile &file,
 {
     if (isTransient(error.code))
         return error;
+    if (error.code == ErrorCode::Exhausted) { // It can be read once the limit is raised.
+        failed(file, u"it is left where it is: "_s + error.message);
+        return nullptr;
+    }
     failed(file, error.message);
     return &m_settings.errorReading;
 }
 
 // Fails with NotFound if the file is gone, Busy if it changed, Invalid if it is too large, or Io.
-Result<QByteArray> FileReader::read(const FoundFile &file) const
-{
-    const QByteArray path = file.path();
-    if (file.state.size > largestMessage)
-        return Error{ErrorCode::Invalid,
-                     u"%1 has %2 bytes, too many for one message"_s.arg(fileNameText(path))
-                         .arg(file.state.size)};
-    return m_files->read(path, file.state);
-}
-
 void FileReader::applyAction(const FoundFile &file, const AfterProcessingAction &how,
                              const ValueMap &sourceMap)
 {

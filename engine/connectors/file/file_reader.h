@@ -103,7 +103,6 @@ private:
                                                     const QString &inputId);
     Result<const AfterProcessingAction *> unreadable(const FoundFile &file, const Error &error);
     Result<const AfterProcessingAction *> refused(const FoundFile &file, const Error &error);
-    Result<QByteArray> read(const FoundFile &file) const;
     void applyAction(const FoundFile &file, const AfterProcessingAction &how,
                      const ValueMap &sourceMap);
     Result<void> move(const FoundFile &file, const AfterProcessingAction &how,

@@ -169,11 +169,15 @@ bool JmsListener::receiveOne(const std::stop_token &stop)
         return failed(received.error());
 
     context().connectionChanged(ConnectionState::Receiving, {});
-    const bool isStored = storeWithRetries(received->encoded, stop);
-    // Nothing is rejected, because a broker may discard such a message. A stop waits for this.
-    const Result<void> settled = m_client->settle(
-        received->delivery, isStored ? amqp::Settlement::Accept : amqp::Settlement::Release, {},
-        context().haltToken());
+    const bool isStored = storeWithRetries(*received, stop);
+    using enum amqp::Settlement;
+    const QString refusal = oversizeError(*received);
+    // Only the embedded broker is known to keep a rejected message.
+    const amqp::Settlement refusing = m_options.url.isEmpty() ? Reject : Keep;
+    const amqp::Settlement taken = refusal.isEmpty() ? Accept : refusing;
+    // A stop waits for this.
+    const Result<void> settled = m_client->settle(received->delivery, isStored ? taken : Release,
+                                                  refusal, context().haltToken());
     if (!isStored)
         return false;
     if (!settled)
@@ -185,13 +189,27 @@ bool JmsListener::receiveOne(const std::stop_token &stop)
     return true;
 }
 
+QString JmsListener::oversizeError(const amqp::Received &received) const
+{
+    if (received.size <= m_options.maxMessageBytes)
+        return {};
+    return u"A message from %1 has %2 bytes, more than a listener's limit of %3 bytes. %4"_s.arg(
+        endpoint(), QString::number(received.size), QString::number(m_options.maxMessageBytes),
+        m_options.url.isEmpty()
+            ? u"It is now a dead message of the broker."_s
+            : u"The broker still has it, and offers it again on each new connection."_s);
+}
+
 // Other brokers may count each release, and discard the message at a limit. The embedded one does
 // not, and a message that it has back can be removed by an administrator.
-bool JmsListener::storeWithRetries(const QByteArray &encoded, const std::stop_token &stop)
+bool JmsListener::storeWithRetries(const amqp::Received &received, const std::stop_token &stop)
 {
     const bool isReleaseFree = m_options.url.isEmpty();
+    RawMessage refused;
+    refused.error = oversizeError(received);
     do {
-        const Result<void> stored = store(encoded);
+        const Result<void> stored = refused.error.isEmpty() ? store(received.encoded)
+                                                            : context().storeAsError(refused);
         if (stored)
             return true;
         const QString summary = u"The channel did not take a message, so the broker keeps it"_s;

@@ -37,8 +37,10 @@ private:
     /// Subscribes if necessary. Returns false after a failure, which it has reported.
     bool receiveOne(const std::stop_token &stop);
     /// Returns false if the message must go back to the broker. Reports each failure.
-    bool storeWithRetries(const QByteArray &encoded, const std::stop_token &stop);
+    bool storeWithRetries(const amqp::Received &received, const std::stop_token &stop);
     Result<void> store(const QByteArray &encoded);
+    /// Returns why `received` is refused, or an empty string if it is not too large.
+    QString oversizeError(const amqp::Received &received) const;
     /// The connection log gets only `summary`, because `error` may quote a message.
     void report(const Error &error, const QString &summary);
 

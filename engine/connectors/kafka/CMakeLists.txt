@@ -13,5 +13,8 @@ millrace_add_module(millrace_connector_kafka
         kafka_producer.cpp
         kafka_sender.cpp
         kafka_settings.cpp
+        lane.cpp
+        lanes.cpp
+        record_intake.cpp
         supervised_consumer.cpp
 )

@@ -9,6 +9,9 @@
 
 namespace millrace::kafka {
 
+/// A topic, and the number of one of its partitions.
+using Partition = std::pair<QString, qint32>;
+
 /// The place of a record. A plain value.
 struct Position
 {
@@ -22,6 +25,7 @@ struct Position
         return QStringLiteral("offset %1 in partition %2 of the topic %3")
             .arg(QString::number(offset), QString::number(partition), topic);
     }
+    Partition place() const { return {topic, partition}; }
     bool operator==(const Position &) const = default;
 };
 
@@ -32,9 +36,8 @@ struct Record
     std::optional<QByteArray> key = {}; ///< An empty key selects a partition like any other.
     std::vector<std::pair<QByteArray, QByteArray>> headers = {};
     QByteArray value = {};
-    bool hasUnreadableHeaders = false;
-
-    bool operator==(const Record &) const = default;
+    bool isValueNull = false; ///< Such a record is called a tombstone.
+    QString damage = {}; ///< Why a consumer could not read all of it.
 };
 
 } // namespace millrace::kafka

@@ -21,7 +21,7 @@ const QByteArrayList &tuningNames()
                                       "fetch.max.bytes",       "fetch.wait.max.ms",
                                       "heartbeat.interval.ms", "max.partition.fetch.bytes",
                                       "metadata.max.age.ms",   "queued.max.messages.kbytes",
-                                      "session.timeout.ms"};
+                                      "session.timeout.ms",    "socket.timeout.ms"};
     return names;
 }
 

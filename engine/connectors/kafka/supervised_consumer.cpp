@@ -32,9 +32,24 @@ Result<void> SupervisedConsumer::open(const ClientSettings &settings)
     return call([settings](Consumer &consumer) { return consumer.open(settings); });
 }
 
-Result<Consumer::Event> SupervisedConsumer::poll()
+Result<Consumer::Events> SupervisedConsumer::poll(std::chrono::milliseconds timeout)
 {
-    return call([](Consumer &consumer) { return consumer.poll(); });
+    return call([timeout](Consumer &consumer) { return consumer.poll(timeout); });
+}
+
+Result<void> SupervisedConsumer::handOver()
+{
+    return call([](Consumer &consumer) { return consumer.handOver(); });
+}
+
+Result<void> SupervisedConsumer::pauseOnly(const std::set<Partition> &partitions)
+{
+    return call([partitions](Consumer &consumer) { return consumer.pauseOnly(partitions); });
+}
+
+Result<bool> SupervisedConsumer::has(const Position &position)
+{
+    return call([position](Consumer &consumer) { return consumer.has(position); });
 }
 
 Result<void> SupervisedConsumer::commit(const Positions &next)

@@ -21,7 +21,13 @@ public:
     /// See Consumer::open().
     Result<void> open(const ClientSettings &settings);
     /// See Consumer::poll().
-    Result<Consumer::Event> poll();
+    Result<Consumer::Events> poll(std::chrono::milliseconds timeout);
+    /// See Consumer::handOver().
+    Result<void> handOver();
+    /// See Consumer::pauseOnly().
+    Result<void> pauseOnly(const std::set<Partition> &partitions);
+    /// See Consumer::has().
+    Result<bool> has(const Position &position);
     /// See Consumer::commit().
     Result<void> commit(const Positions &next);
 

@@ -45,9 +45,9 @@ Result<QByteArray> EdiWriter::write()
         case Token::Start:
             if (!startElement(m_xml.name())) {
                 return m_xml.errorHere(
-                    u"The XML is not an EDI message"_s,
-                    u"the number of <%1> is larger than %2"_s.arg(QString::fromUtf8(m_xml.name()))
-                        .arg(PartName::maxNumber));
+                    u"The message exceeds the limit of %1 elements or subelements"_s.arg(
+                        PartName::maxNumber),
+                    u"it has <%1>"_s.arg(QString::fromUtf8(m_xml.name())));
             }
             break;
         case Token::End:

@@ -487,6 +487,12 @@ Result<QByteArray> xmlToEr7(const QByteArray &xml, const QByteArray &segmentDeli
         switch (reader.next()) {
         case Token::Start:
             if (!writer.startElement(reader.name(), PartName(reader.name()))) {
+                if (PartName(reader.name()).isTooLarge) {
+                    return reader.errorHere(
+                        u"The message exceeds the limit of %1 fields or components"_s.arg(
+                            PartName::maxNumber),
+                        u"it has <%1>"_s.arg(QString::fromUtf8(reader.name())));
+                }
                 return reader.errorHere(u"The XML is not an HL7 message"_s,
                                         u"<%1> has no number from 0 to %2 after its last dot"_s
                                             .arg(QString::fromUtf8(reader.name()))

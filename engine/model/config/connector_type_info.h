@@ -35,6 +35,7 @@ struct ConnectorContent
     QString dataType = {}; ///< The inbound type of a source, or the outbound type of a destination.
     bool isBinary = false; ///< Whether messages hold Base64 that stands for other bytes.
     bool isFhir = false;
+    int partitionsAtOnce = 0; ///< How many partitions a Kafka Listener works on; otherwise 0.
 };
 
 /// Gives settings the values that follow from other choices, such as a content type from a data

@@ -164,6 +164,7 @@ struct RawMessage
     /// Set if this message is routed by one that is being reprocessed. It may then replace a
     /// message that was routed earlier and has failed.
     std::shared_ptr<EarlierRoutes> earlierRoutes = {};
+    bool isWhole = false; ///< It is one message, even if Process Batch is on.
 };
 
 /// The sort key of a queued message, normally its ID times queuePlacesPerId. The values in between
@@ -360,6 +361,8 @@ inline const QString sourceMessageId = u"sourceMessageId"_s; ///< Set by a Chann
 inline const QString replaced = u"replaced"_s;
 inline const QString postprocessor = u"Postprocessor"_s;
 inline const QString alertId = u"alertId"_s; ///< Set on messages created by an alert.
+/// Identifies input that its source confirms only after the delivery; see DeliveryWatch.
+inline const QString awaitedInput = u"awaitedInput"_s;
 } // namespace MapKey
 
 } // namespace millrace

@@ -341,7 +341,8 @@ ValueList connectorList(const std::vector<MetaDataId> &ids)
 
 void removeRunEntries(ValueMap &sourceMap)
 {
-    for (const QString &key : {MapKey::destinationSet, MapKey::reprocessed, MapKey::replaced})
+    for (const QString &key :
+         {MapKey::destinationSet, MapKey::reprocessed, MapKey::replaced, MapKey::awaitedInput})
         sourceMap.remove(key);
 }
 

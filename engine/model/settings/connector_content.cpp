@@ -42,8 +42,12 @@ ConnectorContent connectorContent(const PropertyTree &document, const PropertyTr
     const PropertyTree *settings = first ? first->child("properties") : nullptr;
     const QString dataType = connector.trimmed(
         &connector == first ? "transformer/inboundDataType" : "transformer/outboundDataType");
+    const bool isFromKafka = settings && first->trimmed("transportName") == u"Kafka Listener";
+    const int partitions = isFromKafka
+        ? int(settings->number("sourceConnectorProperties/processingThreads", 1))
+        : 0;
     if (dataType == dicomName || !settings)
-        return {dataType, dataType == dicomName};
+        return {dataType, dataType == dicomName, false, partitions};
 
     const auto passesOn = [](const PropertyTree &each) {
         return each.trimmed("transformer/inboundDataType") == u"RAW"
@@ -56,7 +60,8 @@ ConnectorContent connectorContent(const PropertyTree &document, const PropertyTr
         document.string("preprocessingScript").contains(u"decode"_s, Qt::CaseInsensitive);
     const QString produced = fixedDataType(source, *settings);
     const bool readsBinary = produced == u"RAW" || produced == dicomName;
-    return {dataType, readsBinary && !isDecoded && passesOn(*first) && passesOn(connector)};
+    return {dataType, readsBinary && !isDecoded && passesOn(*first) && passesOn(connector), false,
+            partitions};
 }
 
 QByteArrayList ruleSettingValues(const ConnectorTypeInfo &type, const SettingRule &rule,

@@ -142,6 +142,8 @@ const std::vector<WorkspaceSetting> &workspaceSettingList()
         {u"scriptMegabytes"_s, u"script.megabytes"_s, &WorkspaceSettings::scriptMegabytes},
         {u"messageSeconds"_s, u"message.seconds"_s, &WorkspaceSettings::messageSeconds},
         {u"messageMegabytes"_s, u"message.megabytes"_s, &WorkspaceSettings::messageMegabytes},
+        {u"messageSizeMegabytes"_s, u"message.size.megabytes"_s,
+         &WorkspaceSettings::messageSizeMegabytes},
         {u"inFlightMegabytes"_s, u"inflight.megabytes"_s, &WorkspaceSettings::inFlightMegabytes},
         {u"warningLevels"_s, u"warning.levels"_s, &WorkspaceSettings::warningLevels},
         {u"newChannelColumns"_s, u"server.defaultmetadatacolumns"_s,
@@ -240,6 +242,8 @@ Result<void> checkSettings(const WorkspaceSettings &settings)
         return invalid(u"Messages can't be limited to %1 seconds"_s.arg(settings.messageSeconds));
     if (settings.messageMegabytes < 1)
         return invalid(u"Messages need at least 1 MB of memory"_s);
+    if (settings.messageSizeMegabytes < 1 || settings.messageSizeMegabytes > 2000)
+        return invalid(u"The message size limit must be between 1 and 2000 MB"_s);
     if (settings.inFlightMegabytes < 0)
         return invalid(
             u"Incoming messages can't be limited to %1 MB"_s.arg(settings.inFlightMegabytes));

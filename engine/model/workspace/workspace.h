@@ -100,6 +100,7 @@ struct WorkspaceSettings
     int scriptMegabytes = 256; ///< The memory limit per script runtime, at least 16.
     int messageSeconds = 120; ///< The processor time per stage of a message. Zero means no limit.
     int messageMegabytes = 64; ///< See BudgetLimits::memoryBytes. At least 1.
+    int messageSizeMegabytes = 256; ///< See BudgetLimits::inputBytes. From 1 to 2,000.
     int inFlightMegabytes = 0; ///< The size of the InFlightBudget. Zero means automatic.
     /// The default custom metadata columns of new channels.
     std::vector<MetaDataColumn> newChannelColumns = {

@@ -133,7 +133,6 @@ public:
     ProtonClient(const ClientOptions &options, Socket socket, const SharedTls &tls,
                  const QString &host)
         : m_timeout(options.timeout), m_maxMessageBytes(options.maxMessageBytes),
-          m_isEmbedded(options.url.isEmpty()),
           m_transport(std::move(socket), Transport::Role::Client, tls, host)
     {
         pn_connection_t *connection = m_transport.connection();
@@ -313,16 +312,13 @@ public:
         if (stop.stop_requested())
             return stoppedError();
         const int credit = inbox.prefetch - inbox.unsettled - pn_link_credit(link);
-        if (credit > 0 && !inbox.blockage)
+        if (credit > 0)
             pn_link_flow(link, credit);
         // After a failure, the broker delivers what is waiting here again.
-        const auto arrived = await(lock, stop, std::nullopt, [&] {
-            return !m_failure && (!inbox.messages.empty() || inbox.blockage);
-        });
+        const auto arrived = await(lock, stop, std::nullopt,
+                                   [&] { return !m_failure && !inbox.messages.empty(); });
         if (!arrived)
             return arrived.error();
-        if (inbox.messages.empty() && inbox.blockage)
-            return *inbox.blockage;
         Received message = std::move(inbox.messages.front());
         inbox.messages.pop_front();
         return message;
@@ -340,6 +336,10 @@ public:
 
         pn_delivery_t *delivery = entry.mapped();
         pn_link_t *link = pn_delivery_link(delivery);
+        if (settlement == Settlement::Keep) {
+            --m_inboxes.at(link).unsettled;
+            return {};
+        }
         if (settlement == Settlement::Reject) {
             pn_condition_t *condition = pn_disposition_condition(pn_delivery_local(delivery));
             pn_condition_set_name(condition, "amqp:precondition-failed");
@@ -379,7 +379,7 @@ private:
         int unsettled = 0;
         QByteArray partial;
         std::deque<Received> messages;
-        std::optional<Error> blockage; // An oversized message follows `messages`.
+        qint64 partialSize = 0; // Also counts what exceeds the limit, which `partial` lacks.
     };
 
     struct Batch
@@ -662,24 +662,17 @@ private:
         while (pn_delivery_t *delivery = pn_link_current(link)) {
             if (pn_delivery_aborted(delivery)) {
                 inbox.partial.clear();
+                inbox.partialSize = 0;
                 pn_delivery_settle(delivery);
                 pn_link_flow(link, 1);
                 continue;
             }
             const qsizetype offset = inbox.partial.size();
             const size_t count = pn_delivery_pending(delivery);
-            if (offset + qsizetype(count) > m_maxMessageBytes) {
-                inbox.blockage = Error{
-                    ErrorCode::Io,
-                    u"A message exceeds the limit of %1 bytes."_s.arg(m_maxMessageBytes)};
-                // After a few lost connections, the embedded broker keeps it as a dead message.
-                // Another may discard it, so there it stays unsettled.
-                if (m_isEmbedded)
-                    return fail(*inbox.blockage);
-            }
+            inbox.partialSize += qint64(count);
             inbox.partial.resize(offset + qsizetype(count));
             pn_link_recv(link, inbox.partial.data() + offset, count);
-            if (inbox.blockage)
+            if (inbox.partialSize > m_maxMessageBytes)
                 inbox.partial.clear();
             if (pn_delivery_partial(delivery))
                 return;
@@ -687,16 +680,14 @@ private:
             // RabbitMQ 3 does not subtract the messages that are under way from new credit.
             if (++inbox.unsettled > 2 * inbox.prefetch)
                 return fail({ErrorCode::Io, u"The broker sent more messages than requested."_s});
-            if (inbox.blockage)
-                continue;
             m_unsettled[++m_lastId] = delivery;
-            inbox.messages.push_back({m_lastId, std::exchange(inbox.partial, {})});
+            inbox.messages.push_back(
+                {m_lastId, std::exchange(inbox.partial, {}), std::exchange(inbox.partialSize, 0)});
         }
     }
 
     const std::chrono::milliseconds m_timeout;
     const qint64 m_maxMessageBytes;
-    const bool m_isEmbedded;
     mutable std::mutex m_mutex;
     std::condition_variable_any m_changed;
     StopSignal m_wake;

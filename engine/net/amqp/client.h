@@ -70,10 +70,12 @@ struct SendOutcome
 struct Received
 {
     qint64 delivery = 0;
-    QByteArray encoded;
+    QByteArray encoded; ///< Empty if the message exceeds ClientOptions::maxMessageBytes.
+    qint64 size = 0; ///< In bytes, also in that case.
 };
 
-enum class Settlement { Accept, Release, Reject };
+/// Keep leaves a message unsettled, so that the broker offers it again only on another connection.
+enum class Settlement { Accept, Release, Reject, Keep };
 
 /// A connection to an AMQP 1.0 broker. It adapts addresses and settlement to the product that the
 /// broker announces, and exchanges heartbeats even while no method is running.

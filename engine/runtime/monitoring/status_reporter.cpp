@@ -140,6 +140,8 @@ ChannelSnapshot StatusReporter::snapshot(const ChannelConfig &saved) const
     result.problem = entry.problem.isEmpty() ? abandonedScriptsProblem(saved.id) : entry.problem;
     if (channel && result.problem.isEmpty())
         result.problem = channel->crashProblem();
+    if (channel && result.problem.isEmpty())
+        result.problem = channel->awaitedInputs().problem();
     result.state = entry.transition.value_or(channel ? channel->state() : ChannelState::Undeployed);
     result.lastMessageDate = entry.lastMessageDate;
     result.deployedDate = entry.deployment.date;

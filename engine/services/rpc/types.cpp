@@ -414,7 +414,7 @@ STRUCT(MessageOrigin, channelId, messageId, metaDataId);
 STRUCT(Attachment, id, type, content, streamed);
 STRUCT(RawMessage, content, form, sourceMap, destinationIds, trail, batch, reprocessing,
        outputDurability, duringOutage, origin, attachments, inputId, error, routing, warnings, run,
-       earlierRoutes);
+       earlierRoutes, isWhole);
 STRUCT(Continuation::Place, kind, channelId, channelName, messageId, connector, connectorName,
        sendResult, error, doubt);
 STRUCT(Continuation, kind, outcome, connector, id, resolvedBy, place);
@@ -540,10 +540,11 @@ STRUCT(AlertConditions, maxWaiting, maxWaitingMinutes, maxFailingMinutes, maxSil
 STRUCT(Alert, id, name, enabled, trigger, actionGroups, document, conditions, notifiesDesktop);
 STRUCT(WorkspaceSettings, deployAtStart, clearGlobalMapAtRedeploy, portabilityWarnings,
        scriptsMayUseFiles, scriptsMayUseNetwork, scriptsMayRunPrograms, scriptSeconds,
-       scriptMegabytes, messageSeconds, messageMegabytes, inFlightMegabytes, newChannelColumns,
-       smtpHost, smtpPort, smtpTimeout, smtpFrom, smtpSecure, smtpAuth, smtpUsername, smtpPassword,
-       smtpAuthType, smtpOAuthTokenEndpointUrl, smtpOAuthClientId, smtpOAuthClientSecret,
-       smtpOAuthScope, environmentName, environmentColor, pathMappings, warningLevels);
+       scriptMegabytes, messageSeconds, messageMegabytes, messageSizeMegabytes, inFlightMegabytes,
+       newChannelColumns, smtpHost, smtpPort, smtpTimeout, smtpFrom, smtpSecure, smtpAuth,
+       smtpUsername, smtpPassword, smtpAuthType, smtpOAuthTokenEndpointUrl, smtpOAuthClientId,
+       smtpOAuthClientSecret, smtpOAuthScope, environmentName, environmentColor, pathMappings,
+       warningLevels);
 STRUCT(HistorySubject, kind, id);
 STRUCT(HistoryEntry, subject, name, isDeleted);
 STRUCT(RevisionCause, kind, revertedTo);

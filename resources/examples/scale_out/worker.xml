@@ -20,7 +20,7 @@
         <respondAfterProcessing>true</respondAfterProcessing>
         <processBatch>false</processBatch>
         <firstResponse>false</firstResponse>
-        <processingThreads>1</processingThreads>
+        <processingThreads>12</processingThreads>
         <resourceIds class="linked-hash-map">
           <entry>
             <string>Default Resource</string>
@@ -138,8 +138,8 @@
           <retryCount>0</retryCount>
           <rotate>false</rotate>
           <includeFilterTransformer>false</includeFilterTransformer>
-          <threadCount>1</threadCount>
-          <threadAssignmentVariable />
+          <threadCount>12</threadCount>
+          <threadAssignmentVariable>partition</threadAssignmentVariable>
           <validateResponse>true</validateResponse>
           <resourceIds class="linked-hash-map">
             <entry>

@@ -59,14 +59,25 @@ public:
     ConnectorMessage source(MessageId id) { return pipeline.load(id).connectorMessages.front(); }
     bool isFailing() { return pipeline.channel().compiled().source->isFailing(); }
 
+    /// Gives the channel and its queue several threads, as a new channel has.
+    void useLanes()
+    {
+        pipeline.config.source.properties.set("sourceConnectorProperties/processingThreads", "4");
+        PropertyTree &out = pipeline.config.destinations[0].properties;
+        out.set("destinationConnectorProperties/sendFirst", "true");
+        out.set("destinationConnectorProperties/threadCount", "4");
+        out.set("destinationConnectorProperties/threadAssignmentVariable", "partition");
+    }
+
     std::atomic<bool> isAway = false;
+    std::atomic<bool> refusesStuck = true; ///< The message "stuck".
     Waitable<int> refusals;
     Waitable<int> deliveries;
 
 private:
     Response send(const OutgoingMessage &message, std::stop_token)
     {
-        if (isAway) {
+        if (isAway || (refusesStuck && message.value("template") == "stuck")) {
             ++refusals;
             return PipelineHarness::failed(MessageStatus::Queued, u"away"_s);
         }

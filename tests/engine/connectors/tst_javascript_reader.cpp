@@ -194,7 +194,7 @@ private Q_SLOTS:
         QCOMPARE(sent(), (QByteArrayList{"a", "b", "c"}));
     }
 
-    void haltReportsLostMessageCount()
+    void haltKeepsTheRestAsFailures()
     {
         Gate first;
         m_pipeline->config.destinations.clear();
@@ -211,9 +211,11 @@ private Q_SLOTS:
         QVERIFY(first.wait());
         m_pipeline->channel().interrupt();
         m_pipeline->channel().halt();
-        QCOMPARE(
-            m_pipeline->events().filter(u"2 of 3 messages were not accepted and are lost"_s).size(),
-            1);
+        for (const auto &[id, content] : {std::pair(2, "b"), std::pair(3, "c")}) {
+            const ConnectorMessage source = m_pipeline->load(id).connectorMessages.front();
+            QVERIFY(source.status == MessageStatus::Error);
+            QCOMPARE(source.raw->data, content);
+        }
     }
 
     void messagesAreSplit()

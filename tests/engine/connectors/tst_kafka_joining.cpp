@@ -44,22 +44,25 @@ private Q_SLOTS:
         QCOMPARE(first.delivered() + ' ' + second.delivered(), "new new");
     }
 
-    // A record that it took would hold up its partition, and the next rebalance.
-    void aQueueThatIsKeptStoppedDoesNotCountAsEmpty()
+    void aStoppedDestinationHasNotDelivered()
     {
         MockKafka kafka;
         kafka.createTopic("adt");
         KafkaWorker worker(kafka);
         QVERIFY(worker.pipeline.deploy());
         Channel &channel = worker.pipeline.channel();
-        channel.stop();
-        channel.keepStopped({1});
-        QVERIFY(channel.start());
-        QVERIFY(!channel.compiled().destinations[0]->queue()->buffer().isEmpty());
+        QVERIFY(channel.stopConnector(1));
 
-        kafka.put("adt", {"1"});
+        kafka.put("adt", {"1", "2"});
+        const auto queued = [&] {
+            return worker.pipeline.store().statistics(channel.config().id).channel.lifetime.queued;
+        };
+        QTRY_COMPARE_WITH_TIMEOUT(queued(), 1, pollTimeoutMs);
+        QCOMPARE(kafka.committed("g", "adt"), 0);
+        QCOMPARE(queued(), 1);
         QVERIFY(channel.startConnector(1));
-        QVERIFY(worker.deliveries.waitFor(1));
+        QTRY_COMPARE_WITH_TIMEOUT(kafka.committed("g", "adt"), 2, pollTimeoutMs);
+        QCOMPARE(worker.delivered(), "1 2");
     }
 };
 

@@ -30,13 +30,10 @@ private Q_SLOTS:
         KafkaWorker worker(*m_kafka);
         QVERIFY(worker.pipeline.deploy());
         QTRY_COMPARE_WITH_TIMEOUT(m_kafka->committed("g", "adt"), 5, pollTimeoutMs);
-        QCOMPARE(worker.delivered(), "é last"); // The destination cannot take the kept byte.
+        QCOMPARE(worker.delivered(), "é   last"); // The destination cannot take the kept byte.
 
-        for (const MessageId id : {2, 3}) {
-            QVERIFY(worker.source(id).status == MessageStatus::Error);
-            QCOMPARE(worker.source(id).sourceMap.value(u"offset"_s).toText(),
-                     QString::number(id - 1));
-        }
+        QCOMPARE(worker.source(2).sourceMap.value(u"tombstone"_s).toText(), u"true"_s);
+        QCOMPARE(worker.source(3).sourceMap.value(u"tombstone"_s).toText(), u"false"_s);
         QCOMPARE(worker.source(4).raw->data, "a\xff");
         QStringList values;
         for (const char *key : {"topic", "partition", "offset", "recordKey", "headers"})
@@ -47,33 +44,50 @@ private Q_SLOTS:
     // Without its source map, nothing else tells where to find the record.
     void theErrorNamesTheRecord()
     {
-        m_kafka->put("adt", {"a", ""});
+        m_kafka->put("adt", {"a"});
         m_kafka->putWithUnreadableHeaders("adt", "b");
         KafkaWorker worker(*m_kafka);
         worker.pipeline.config.storageMode = StorageMode::Metadata;
         worker.pipeline.config.destinations[0].properties.set(
             "destinationConnectorProperties/queueEnabled", "false");
         QVERIFY(worker.pipeline.deploy());
-        QTRY_COMPARE_WITH_TIMEOUT(m_kafka->committed("g", "adt"), 3, pollTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(m_kafka->committed("g", "adt"), 2, pollTimeoutMs);
         QVERIFY(worker.source(2).processingError.contains(
             u"offset 1 in partition 0 of the topic adt"_s));
-        QVERIFY(worker.source(3).processingError.contains(u"headers cannot be read"_s));
+        QVERIFY(worker.source(2).processingError.contains(u"headers cannot be read"_s));
         QCOMPARE(worker.delivered(), "a");
     }
 
     void withoutStorageTheLogNamesTheRecord()
     {
-        m_kafka->createTopic("unstored");
-        m_kafka->put("unstored", {"a", ""});
-        KafkaWorker worker(*m_kafka, "topics=unstored");
+        m_kafka->put("adt", {"a", "b"});
+        m_kafka->putWithUnreadableHeaders("adt", "c");
+        KafkaWorker worker(*m_kafka);
         worker.pipeline.config.storageMode = StorageMode::Disabled;
         worker.pipeline.config.destinations[0].properties.set(
             "destinationConnectorProperties/queueEnabled", "false");
         QVERIFY(worker.pipeline.deploy());
-        QTRY_COMPARE_WITH_TIMEOUT(m_kafka->committed("g", "unstored"), 2, pollTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(m_kafka->committed("g", "adt"), 3, pollTimeoutMs);
         QVERIFY(std::ranges::any_of(Log::after(0), [](const LogEntry &entry) {
-            return entry.field(u"record") == u"offset 1 in partition 0 of the topic unstored";
+            return entry.field(u"record") == u"offset 2 in partition 0 of the topic adt";
         }));
+    }
+
+    void aFilterSeesATombstoneButNoStepDoes()
+    {
+        m_kafka->put("adt", {QByteArray(), QByteArray(), "{}"});
+        KafkaWorker worker(*m_kafka);
+        ConnectorConfig &source = worker.pipeline.config.source;
+        source.transformer.inbound.name = source.transformer.outbound.name = u"JSON"_s;
+        source.filter.rules = {
+            PipelineHarness::script("return !$('tombstone') || $('offset') == 1;")};
+        source.transformer.elements = {PipelineHarness::script("msg.id = msg.id || 'none';")};
+        QVERIFY(worker.pipeline.deploy());
+        QTRY_COMPARE_WITH_TIMEOUT(m_kafka->committed("g", "adt"), 3, pollTimeoutMs);
+        QVERIFY(worker.source(1).status == MessageStatus::Filtered);
+        QVERIFY(worker.source(1).warnings.isEmpty());
+        QVERIFY(worker.source(2).processingError.contains(u"has no value"_s));
+        QCOMPARE(worker.delivered(), R"({"id":"none"})");
     }
 
     void storesABatchThatCannotBeSplit()

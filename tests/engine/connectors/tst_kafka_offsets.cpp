@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // When a Kafka Listener commits. The mock cluster does not wait for members during a rebalance, so
 // that is left to tests/interop/scale_out.py.
+#include "engine/model/message/message_outcome.h"
 #include "tests/engine/connectors/kafka_fixture.h"
 #include "tests/support/test_main.h"
 
@@ -42,10 +43,18 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(m_kafka->committed("g", "adt"), 3, pollTimeoutMs);
         QCOMPARE(second.delivered(), "1 2 3");
 
+        second.pipeline.channel().stop();
+
+        // Sent now, it would arrive after the newer ones.
         first.isAway = false;
-        QVERIFY(first.pipeline.channel().startPaused());
-        QVERIFY(first.pipeline.waitForQueues());
-        QCOMPARE(first.delivered(), "1"); // It has taken no other.
+        QVERIFY(first.pipeline.deploy());
+        QTRY_VERIFY_WITH_TIMEOUT(first.pipeline.channel().awaitedInputs().held().empty(),
+                                 pollTimeoutMs);
+        QCOMPARE(first.delivered(), "");
+        const Message withdrawn = first.pipeline.load(1);
+        QVERIFY(withdrawn.connectorMessages.back().processingError.contains(u"taken over"_s));
+        QVERIFY(!isOpenFailure(withdrawn.connectorMessages.back()));
+        QCOMPARE(first.source(1).raw->data, "1");
     }
 
     void aRecordWhoseCommitFailedIsNotRepeated()
@@ -57,14 +66,9 @@ private Q_SLOTS:
         QVERIFY(worker.refusals.waitForAtLeast(1));
         rd_kafka_mock_push_request_errors(m_kafka->cluster(), MockKafka::commitRequest, 1,
                                           RD_KAFKA_RESP_ERR_ILLEGAL_GENERATION);
-        // Without a leader, the record comes back only after that of the other partition.
-        m_kafka->put("adt", {"other"}, 1);
-        rd_kafka_mock_partition_set_leader(m_kafka->cluster(), "adt", 0, -1);
         worker.isAway = false;
-        QVERIFY(worker.deliveries.waitFor(2));
-        rd_kafka_mock_partition_set_leader(m_kafka->cluster(), "adt", 0, 1);
         QTRY_COMPARE_WITH_TIMEOUT(m_kafka->committed("g", "adt"), 2, pollTimeoutMs);
-        QCOMPARE(worker.delivered(), "1 other 2");
+        QCOMPARE(worker.delivered(), "1 2");
         QVERIFY(!worker.pipeline.events().filter(u"given the partitions to others"_s).isEmpty());
     }
 

@@ -161,8 +161,8 @@ private Q_SLOTS:
         row("pretty printed", "\n <ST>\n  <ST.01>\n   <ST.01.1> a </ST.01.1>\n  </ST.01>\n </ST>\n",
             "ST* a ~");
         row("too large", "<ST><ST.10000>x</ST.10000></ST>",
-            "error: The XML is not an EDI message at line 1, column 27: the number of <ST.10000> "
-            "is larger than 9999");
+            "error: The message exceeds the limit of 9999 elements or subelements at line 1, "
+            "column 27: it has <ST.10000>");
     }
     void ediWrites()
     {

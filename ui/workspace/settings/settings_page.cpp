@@ -540,6 +540,11 @@ void SettingsPage::makeScriptSection(QVBoxLayout *page)
                                  tr(" MB"));
     m_messageMegabytes->setToolTip(
         tr("Memory for converting a message, in addition to 16 times its size."));
+    m_messageSizeMegabytes = addSpin(form, u"messageSizeMegabytes"_s, tr("Message size limit"), 1,
+                                     2000, tr(" MB"));
+    m_messageSizeMegabytes->setToolTip(
+        tr("A larger message is not processed. Streamed attachments do not count, and a batch "
+           "counts by its messages."));
     m_inFlightMegabytes = addSpin(form, u"inFlightMegabytes"_s, tr("Incoming memory limit"), 0,
                                   1 << 20, tr(" MB"));
     m_inFlightMegabytes->setSpecialValueText(tr("automatic"));
@@ -698,6 +703,7 @@ SettingsPage::State SettingsPage::formState() const
     workspace.scriptMegabytes = m_megabytes->value();
     workspace.messageSeconds = m_messageSeconds->value();
     workspace.messageMegabytes = m_messageMegabytes->value();
+    workspace.messageSizeMegabytes = m_messageSizeMegabytes->value();
     workspace.inFlightMegabytes = m_inFlightMegabytes->value();
     for (const auto &[line, text] : m_lines)
         workspace.*text = line->text();
@@ -733,6 +739,7 @@ void SettingsPage::showState(const State &state)
     m_megabytes->setValue(state.workspace.scriptMegabytes);
     m_messageSeconds->setValue(state.workspace.messageSeconds);
     m_messageMegabytes->setValue(state.workspace.messageMegabytes);
+    m_messageSizeMegabytes->setValue(state.workspace.messageSizeMegabytes);
     m_inFlightMegabytes->setValue(state.workspace.inFlightMegabytes);
     for (const auto &[line, text] : m_lines) {
         if (line->text() != state.workspace.*text)

@@ -159,6 +159,7 @@ private:
     QSpinBox *m_megabytes = nullptr;
     QSpinBox *m_messageSeconds = nullptr;
     QSpinBox *m_messageMegabytes = nullptr;
+    QSpinBox *m_messageSizeMegabytes = nullptr;
     QSpinBox *m_inFlightMegabytes = nullptr;
     std::vector<std::pair<QLineEdit *, WorkspaceSetting::Text>> m_lines;
     QComboBox *m_smtpSecure = nullptr;

@@ -107,13 +107,20 @@ private Q_SLOTS:
         QVERIFY(client->openReceiver({queue("a")}, {}));
     }
 
-    void refusesAnOversizedMessage()
+    void goesOnBehindAnOversizedMessage()
     {
         m_broker->put(queue("large"), textMessage(QByteArray(2000, 'x')));
-        const auto client = m_broker->connect({.maxMessageBytes = 1000});
-        const auto received = client->receive(valueOf(client->openReceiver({queue("large")}, {})),
-                                              {});
-        QVERIFY(!received && received.error().message.contains(u"1000 bytes"_s));
+        m_broker->put(queue("large"), textMessage("small"));
+        auto client = m_broker->connect({.maxMessageBytes = 1000});
+        const auto receiver = valueOf(client->openReceiver({queue("large")}, {}));
+        const Received large = valueOf(client->receive(receiver, {}));
+        QVERIFY(large.encoded.isEmpty() && large.size > 2000);
+        QVERIFY(client->settle(large.delivery, Settlement::Keep, {}, {}));
+
+        const Received small = valueOf(client->receive(receiver, {}));
+        QVERIFY(small.encoded.contains("small"));
+        QVERIFY(client->settle(small.delivery, Settlement::Accept, {}, {}));
+        client.reset();
         QCOMPARE(m_broker->take(queue("large")).body.size(), 2000);
     }
 
