@@ -14,8 +14,6 @@ namespace millrace {
 
 namespace {
 
-constexpr qsizetype maxParsedBytes = 1 << 20;
-
 // Besides the placeholder words, suspectMarksIn() returns these. Stored messages have them.
 constexpr char markupMark[] = "markup";
 constexpr char brokenLineMark[] = "broken-line";
@@ -482,9 +480,6 @@ Diagnostics OutputCheck::checkValues(const QByteArray &output) const
 
 Diagnostics OutputCheck::checkSyntax(const QByteArray &content) const
 {
-    if (content.size() > maxParsedBytes)
-        return {};
-
     DefectOrigins origins(*this);
     if (isMalformedJson(content))
         return origins.wasReceived(isMalformedJson)
@@ -504,7 +499,7 @@ Diagnostics OutputCheck::checkSyntax(const QByteArray &content) const
 
 Diagnostics OutputCheck::checkMarkup(const QByteArray &content)
 {
-    if (content.size() <= maxParsedBytes && isMalformedMarkup(content))
+    if (isMalformedMarkup(content))
         return {diagnostic("malformed-xml"_code)};
     return {};
 }

@@ -220,9 +220,11 @@ void RandomValueFinder::compare(const ReplayedMessage &stored, const ReplayedMes
 {
     if (!before)
         return;
+    // To bound the memory, the later ones of very many differences count as changes.
+    const DifferenceClass alike = [](const TestDifference &) { return QString(); };
     for (const TestDifference &each :
          compareResults(resultsOfRun(*before, m_channel), resultsOfRun(rerun, m_channel), m_channel,
-                        IgnoreRules(QStringList()))) {
+                        IgnoreRules(QStringList()), alike)) {
         const bool isValue = each.expected && each.actual && !each.part.endsWith(u"/status");
         if (isValue && !differsByRun(*each.expected, before->span, *each.actual, rerun.span))
             m_values[{stored.message.messageId, each.path()}] = {*each.expected, *each.actual};

@@ -58,7 +58,9 @@ IgnoreRules::IgnoreRules(const QStringList &rules, const ChannelConfig &channel)
 IgnoreRules::Content IgnoreRules::examine(const QByteArray &content, const TextFormat &format) const
 {
     Content examined{format, {}};
-    if (m_qualified.empty())
+    // Selecting needs all values at once. Without it, more is reported, and never less.
+    constexpr qsizetype maxSelectedBytes = 4 << 20;
+    if (m_qualified.empty() || content.size() > maxSelectedBytes)
         return examined;
 
     const StageFormat records{.content = ContentType::Encoded, .dataType = format.dataType};

@@ -619,7 +619,7 @@ private:
         key(text, Qt::Key_A, {}, Qt::ControlModifier);
         key(text, Qt::Key_C, {}, Qt::ControlModifier);
         m_meter.setPhase(u"its tree"_s);
-        page->browser()->panes()->details()->setPage(MessageDetails::Page::Tree);
+        page->browser()->panes()->details()->setPage(ui::MessageDetails::Page::Tree);
         settle(500);
         type(see<QLineEdit>("treeFilter"), u"weight"_s);
         settle(1500);

@@ -170,7 +170,7 @@ class TestShareAScreen : public QObject
         }
         browser->showMessage(1);
         QVERIFY(waitForIdle());
-        panes->details()->setPage(MessageDetails::Page::Attachments);
+        panes->details()->setPage(ui::MessageDetails::Page::Attachments);
         QTreeWidget *attachments = panes->details()->attachments()->list();
         attachments->setCurrentItem(attachments->topLevelItem(0));
         look(u"attachment"_s);

@@ -134,8 +134,10 @@ bool ContentPieces::mayExceedWindow(const QByteArray &content)
     const auto maySeparate = [](char byte) {
         return uchar(byte) < 0x80 && byte != ' ' && !QChar::isLetterOrNumber(char32_t(byte));
     };
-    return content.size() > valuesPerWindow
-        && std::ranges::count_if(content, maySeparate) > valuesPerWindow;
+    constexpr qsizetype maxUncountedBytes = 1 << 20; // Columns of fixed width have no separators.
+    return content.size() > maxUncountedBytes
+        || (content.size() > valuesPerWindow
+            && std::ranges::count_if(content, maySeparate) > valuesPerWindow);
 }
 
 std::optional<ContentPieces> ContentPieces::split(QByteArrayView content, const TextFormat &format)

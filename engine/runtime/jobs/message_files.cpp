@@ -302,9 +302,8 @@ Result<ExportedFile> exportDocument(MessageCursor &messages, MessageReader &read
 
 } // namespace
 
-Result<MessageDocument> nextDocument(MessageCursor &messages, MessageReader &reader)
+static Result<MessageDocument> withAttachments(Message message, MessageReader &reader)
 {
-    ASSIGN_OR_RETURN(Message message, messages.next());
     MessageDocument document;
     for (const AttachmentInfo &info : message.attachments) {
         Result<Attachment> attachment = reader.attachment(message.channelId, message.messageId,
@@ -327,6 +326,18 @@ Result<MessageDocument> nextDocument(MessageCursor &messages, MessageReader &rea
 
     document.message = std::move(message);
     return document;
+}
+
+Result<MessageDocument> nextDocument(MessageCursor &messages, MessageReader &reader)
+{
+    ASSIGN_OR_RETURN(const Message message, messages.next());
+    Result<MessageDocument> document = withAttachments(message, reader);
+    if (document || document.error().code != ErrorCode::NotFound)
+        return document;
+
+    // A repair may have replaced its attachments since its page was read.
+    ASSIGN_OR_RETURN(Message current, reader.load(message.channelId, message.messageId));
+    return withAttachments(std::move(current), reader);
 }
 
 QString confinedFileName(QString name)

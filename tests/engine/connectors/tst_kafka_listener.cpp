@@ -81,7 +81,7 @@ private Q_SLOTS:
         source.transformer.inbound.name = source.transformer.outbound.name = u"JSON"_s;
         source.filter.rules = {
             PipelineHarness::script("return !$('tombstone') || $('offset') == 1;")};
-        source.transformer.elements = {PipelineHarness::script("msg.id = msg.id || 'none';")};
+        source.transformer.steps = {PipelineHarness::script("msg.id = msg.id || 'none';")};
         QVERIFY(worker.pipeline.deploy());
         QTRY_COMPARE_WITH_TIMEOUT(m_kafka->committed("g", "adt"), 3, pollTimeoutMs);
         QVERIFY(worker.source(1).status == MessageStatus::Filtered);

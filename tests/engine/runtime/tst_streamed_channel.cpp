@@ -7,6 +7,7 @@
 #include "engine/connectors/file/file_writer.h"
 #include "engine/model/settings/property_values.h"
 #include "engine/runtime/jobs/message_files.h"
+#include "engine/store/message_cursor.h"
 #include "engine/store/spool/spool.h"
 #include "engine/testing/stored_input.h"
 #include "engine/workspace/reserved_files.h"
@@ -156,8 +157,11 @@ private Q_SLOTS:
         QVERIFY(sent == QByteArrayList{expected});
         QCOMPARE(f.load(1).connectorMessages[0].channelMap.value(u"size"_s).toText(), u"400000"_s);
         const auto reader = f.store().openReader();
-        QVERIFY(*loadDocument(*reader, f.config.id, 1)->attachments.at(0).streamed->read(1 << 20)
-                == content);
+        const auto exported = [&](MessageId id) {
+            MessageCursor cursor(*reader, f.config.id, {&id, 1});
+            return *nextDocument(cursor, *reader)->attachments.at(0).streamed;
+        };
+        QVERIFY(*exported(1).read(1 << 20) == content);
         QVERIFY(draftFromStore(*reader, f.config, 1)->test.input == expected);
 
         QVERIFY(f.store().spool().keep(u"x"_s, Blob(content.repeated(10))));
@@ -172,8 +176,7 @@ private Q_SLOTS:
         QVERIFY(stored.connectorMessages[1].processingError.contains(u"could not be read"));
         QVERIFY(f.send(f.message(large)));
         QVERIFY(f.load(3).connectorMessages[1].processingError.contains(reason));
-        QCOMPARE(loadDocument(*reader, f.config.id, 2)->attachments.at(0).streamed->size(),
-                 large.size());
+        QCOMPARE(exported(2).size(), large.size());
     }
 
     void reprocessingAndRoutingPassItOn()

@@ -59,7 +59,7 @@ void tst_MessageDetails::largeTreeStaysClosed()
     const auto isOpen = [](const QTreeView *tree, int row) {
         return tree->isExpanded(tree->model()->index(row, 0));
     };
-    m_panes->details()->setPage(MessageDetails::Page::Tree);
+    m_panes->details()->setPage(ui::MessageDetails::Page::Tree);
     m_panes->focusPane(1);
     QTreeView *side = m_panes->details()->tree()->tree();
     QVERIFY(waitForIdle());
@@ -83,7 +83,7 @@ void tst_MessageDetails::largeTreeStaysClosed()
 
 void tst_MessageDetails::largeTreeIsSearched()
 {
-    m_panes->details()->setPage(MessageDetails::Page::Tree);
+    m_panes->details()->setPage(ui::MessageDetails::Page::Tree);
     m_panes->focusPane(1);
     m_panes->setMessage(withObservations(5'000));
     QTreeView *tree = m_panes->details()->tree()->tree();
@@ -112,7 +112,7 @@ void tst_MessageDetails::longErrorIsNotLaidOutWhole()
     const QString text = u"Transformer error\n"_s + QString(300'000, QLatin1Char('x')) + u" end"_s;
     failed.connectorMessages[0].processingError = text;
     m_panes->setMessage(failed);
-    m_panes->details()->setPage(MessageDetails::Page::Errors);
+    m_panes->details()->setPage(ui::MessageDetails::Page::Errors);
     QTextBrowser *errors = m_panes->details()->errors();
     QVERIFY2(errors->document()->characterCount() < 25'000,
              qPrintable(QString::number(errors->document()->characterCount())));
@@ -128,7 +128,7 @@ void tst_MessageDetails::longErrorIsNotLaidOutWhole()
 
 void tst_MessageDetails::mapsErrorsInfo()
 {
-    MessageDetails *details = m_panes->details();
+    ui::MessageDetails *details = m_panes->details();
     const auto has = [](QTreeWidget *tree, const QString &name, const QString &value) {
         for (const QTreeWidgetItem *item :
              tree->findItems(name, Qt::MatchExactly | Qt::MatchRecursive)) {
@@ -148,7 +148,7 @@ void tst_MessageDetails::mapsErrorsInfo()
         u"D2 Lab · Processing error\nMSA-1 AE, Unknown patient 000123"_s));
     QVERIFY(has(details->info(), u"Chain, position"_s, u"1, 2"_s));
     m_panes->focusPane(1);
-    details->setPage(MessageDetails::Page::Maps);
+    details->setPage(ui::MessageDetails::Page::Maps);
     auto *filter = details->findChild<QLineEdit *>(u"messageMapsFilter"_s);
     QTest::keyClicks(filter, u"6661"_s);
     QVERIFY(details->maps()
@@ -168,8 +168,8 @@ void tst_MessageDetails::mapValuesAreShownWhole()
     withMaps.connectorMessages[0].channelMap.insert(u"short"_s, u"x"_s);
     m_panes->setMessage(withMaps);
     m_panes->focusPane(1);
-    MessageDetails *details = m_panes->details();
-    details->setPage(MessageDetails::Page::Maps);
+    ui::MessageDetails *details = m_panes->details();
+    details->setPage(ui::MessageDetails::Page::Maps);
     const auto choose = [details](const QString &name) {
         QTreeWidgetItem *item =
             details->maps()->findItems(name, Qt::MatchExactly | Qt::MatchRecursive).first();
@@ -193,8 +193,8 @@ void tst_MessageDetails::marksTruncatedMapValue()
     withMaps.connectorMessages[0].channelMap.insert(u"large"_s, value);
     m_panes->setMessage(withMaps);
     m_panes->focusPane(1);
-    MessageDetails *details = m_panes->details();
-    details->setPage(MessageDetails::Page::Maps);
+    ui::MessageDetails *details = m_panes->details();
+    details->setPage(ui::MessageDetails::Page::Maps);
     QTreeWidgetItem *item =
         details->maps()->findItems(u"large"_s, Qt::MatchExactly | Qt::MatchRecursive).first();
     QTest::mouseClick(details->maps()->viewport(), Qt::LeftButton, {},
@@ -217,8 +217,8 @@ void tst_MessageDetails::errorLinkIsClicked()
         u"Transformer error\nERROR SOURCE:\tstep 2 'edit', line 3\nERROR MESSAGE:\tx"_s,
         {CodeContext::DestinationFilterTransformer, SourceLocation::Kind::Step, 1, u"edit"_s, 3});
     m_panes->setMessage(failed);
-    MessageDetails *details = m_panes->details();
-    details->setPage(MessageDetails::Page::Errors);
+    ui::MessageDetails *details = m_panes->details();
+    details->setPage(ui::MessageDetails::Page::Errors);
     QSignalSpy opened(m_panes.get(), &MessagePanes::scriptRequested);
     ui::test::keepScreen(*m_panes, u"panes-errors"_s);
     QTextCursor link = details->errors()->document()->find(u"Open step 2 'edit', line 3"_s);
@@ -254,8 +254,8 @@ void tst_MessageDetails::errorLinksToChannelScript()
         ErrorKind::Processing, u"JavaScript Writer error\nERROR SOURCE:\tline 2\n"_s,
         {CodeContext::DestinationDispatcher, SourceLocation::Kind::Script, 0, {}, 2}); // a property
     m_panes->setMessage(failed);
-    MessageDetails *details = m_panes->details();
-    details->setPage(MessageDetails::Page::Errors);
+    ui::MessageDetails *details = m_panes->details();
+    details->setPage(ui::MessageDetails::Page::Errors);
     QVERIFY(details->errors()->toPlainText().contains(u"Open the script, line 2"_s));
     QSignalSpy opened(m_panes.get(), &MessagePanes::scriptRequested);
     const auto open = [&](const QString &text) {
@@ -280,8 +280,8 @@ void tst_MessageDetails::errorLinksToChannelScript()
 
 void tst_MessageDetails::treeFollowsAndLeads()
 {
-    MessageDetails *details = m_panes->details();
-    details->setPage(MessageDetails::Page::Tree);
+    ui::MessageDetails *details = m_panes->details();
+    details->setPage(ui::MessageDetails::Page::Tree);
     m_panes->focusPane(1);
     QTreeView *tree = details->tree()->tree();
     QVERIFY(waitForIdle());
@@ -317,8 +317,8 @@ void tst_MessageDetails::attachments()
                              {u"a2"_s, u"image/png"_s, 90},
                              {u"a3"_s, u"application/pdf"_s, 5}};
     m_panes->setMessage(withFiles);
-    MessageDetails *details = m_panes->details();
-    details->setPage(MessageDetails::Page::Attachments);
+    ui::MessageDetails *details = m_panes->details();
+    details->setPage(ui::MessageDetails::Page::Attachments);
     AttachmentsPage *page = details->attachments();
     QSignalSpy wanted(m_panes.get(), &MessagePanes::attachmentRequested);
     const auto choose = [&](int row) {
@@ -408,7 +408,7 @@ void tst_MessageDetails::embeddedBase64OfAnAttachmentIsFolded()
     Message withFile = message();
     withFile.attachments = {{u"a1"_s, u"text/plain"_s, base64.size() + 10}};
     m_panes->setMessage(withFile);
-    m_panes->details()->setPage(MessageDetails::Page::Attachments);
+    m_panes->details()->setPage(ui::MessageDetails::Page::Attachments);
     AttachmentsPage *page = m_panes->details()->attachments();
     QTest::mouseClick(page->list()->viewport(), Qt::LeftButton, {},
                       page->list()->visualItemRect(page->list()->topLevelItem(0)).center());

@@ -414,7 +414,7 @@ void tst_MessagePanes::revealsErrors()
         m_panes->revealOutcome();
         return m_panes->details()->page();
     };
-    using Page = MessageDetails::Page;
+    using Page = ui::MessageDetails::Page;
     m_panes = std::make_unique<MessagePanes>();
     m_panes->setChannel(channel());
     m_panes->details()->setPage(Page::Info);

@@ -64,7 +64,7 @@ void tst_PatientMask::maskHidesThePatient()
                  qPrintable(text)); // the sender is no patient
     }
     QCOMPARE(shownText(m_panes->pane(1)).mid(family, 10), QString(10, QChar(0x2022)));
-    MessageDetails *details = m_panes->details();
+    ui::MessageDetails *details = m_panes->details();
     QCOMPARE(details->maps()
                  ->findItems(u"mrn"_s, Qt::MatchExactly | Qt::MatchRecursive)
                  .first()

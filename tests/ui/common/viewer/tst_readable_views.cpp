@@ -250,7 +250,7 @@ private Q_SLOTS:
         Message withImage = message();
         withImage.attachments = {{u"a"_s, u"image/png"_s, 1}};
         m_panes->setMessage(withImage);
-        m_panes->details()->setPage(MessageDetails::Page::Attachments);
+        m_panes->details()->setPage(ui::MessageDetails::Page::Attachments);
         AttachmentsPage *page = m_panes->details()->attachments();
         page->list()->setCurrentItem(page->list()->topLevelItem(0));
         QImage image(2000, 1000, QImage::Format_RGB32);

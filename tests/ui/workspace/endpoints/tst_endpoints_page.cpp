@@ -204,7 +204,7 @@ private Q_SLOTS:
         QVERIFY(window.deployAndSend());
         window->navigateTo(targetForMessage(window.labs, 1));
         QVERIFY(waitForIdle());
-        auto *errors = window.page()->findChild<MessageDetails *>()->findChild<QTextBrowser *>(
+        auto *errors = window.page()->findChild<ui::MessageDetails *>()->findChild<QTextBrowser *>(
             u"errors"_s);
         const QTextCursor link = errors->document()->find(u"Show endpoint"_s);
         QVERIFY(!link.isNull());
