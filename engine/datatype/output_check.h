@@ -47,8 +47,8 @@ struct OutputCheck
     /// Looks for values that went wrong: words such as `undefined`, the XML of a field, HL7 escape
     /// sequences in the wrong place, and line breaks within a segment.
     Diagnostics checkValues(const QByteArray &output) const;
-    /// Looks for malformed JSON or XML, up to 1 MiB. Use it only for the final content, because a
-    /// template may complete what a transformer has written.
+    /// Looks for malformed JSON or XML. Use it only for the final content, because a template may
+    /// complete what a transformer has written.
     Diagnostics checkSyntax(const QByteArray &content) const;
     /// Like checkSyntax(), for a connector that accepts only XML or XHTML, however it begins.
     static Diagnostics checkMarkup(const QByteArray &content);
