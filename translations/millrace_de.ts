@@ -96,6 +96,14 @@
         <source>AS4 to File</source>
         <translation>AS4 in Datei</translation>
     </message>
+    <message>
+        <source>MLLP → MLLP</source>
+        <translation>MLLP → MLLP</translation>
+    </message>
+    <message>
+        <source>MLLP to MLLP</source>
+        <translation>MLLP zu MLLP</translation>
+    </message>
 </context>
 <context>
     <name>ConnectorText</name>
@@ -471,6 +479,61 @@
         <source>Would differ from the stored result: %2</source>
         <translation>Würde vom gespeicherten Ergebnis abweichen: %2</translation>
     </message>
+    <message>
+        <source>would lose a value</source>
+        <translation>würde einen Wert verlieren</translation>
+    </message>
+    <message>
+        <source>would get an invalid value</source>
+        <translation>bekäme einen ungültigen Wert</translation>
+    </message>
+    <message>
+        <source>would be decoded differently</source>
+        <translation>würde anders dekodiert</translation>
+    </message>
+    <message>
+        <source>%1: %2 would become empty</source>
+        <translation>%1: %2 würde leer</translation>
+    </message>
+    <message>
+        <source>%1: a value would become empty</source>
+        <translation>%1: Ein Wert würde leer</translation>
+    </message>
+    <message>
+        <source>%1: %2 would become invalid</source>
+        <translation>%1: %2 würde ungültig</translation>
+    </message>
+    <message>
+        <source>%1: a value would become invalid</source>
+        <translation>%1: Ein Wert würde ungültig</translation>
+    </message>
+    <message>
+        <source>Not ASCII, so it would be decoded differently</source>
+        <translation>Kein ASCII, würde also anders dekodiert</translation>
+    </message>
+</context>
+<context>
+    <name>EncodingQuestion</name>
+    <message>
+        <source>Choose the encoding</source>
+        <translation>Zeichensatz wählen</translation>
+    </message>
+    <message>
+        <source>%1 is not in UTF-8. Choose the encoding in which its text looks right.</source>
+        <translation>%1 ist nicht in UTF-8. Den Zeichensatz wählen, in dem der Text richtig aussieht.</translation>
+    </message>
+    <message>
+        <source>Import</source>
+        <translation>Importieren</translation>
+    </message>
+    <message>
+        <source>&amp;Encoding:</source>
+        <translation>&amp;Zeichensatz:</translation>
+    </message>
+    <message>
+        <source>&amp;Text:</source>
+        <translation>&amp;Text:</translation>
+    </message>
 </context>
 <context>
     <name>EnginePath</name>
@@ -506,6 +569,29 @@
     </message>
 </context>
 <context>
+    <name>ExportSecrets</name>
+    <message>
+        <source>%1, line %2</source>
+        <translation>%1, Zeile %2</translation>
+    </message>
+    <message>
+        <source>The configuration map</source>
+        <translation>Die Konfigurations-Map</translation>
+    </message>
+    <message>
+        <source>The settings of the mail server</source>
+        <translation>Die Einstellungen des Mailservers</translation>
+    </message>
+    <message>
+        <source>Source</source>
+        <translation>Quelle</translation>
+    </message>
+    <message>
+        <source>and %1 more</source>
+        <translation>und %1 weitere</translation>
+    </message>
+</context>
+<context>
     <name>FilterCompletion</name>
     <message>
         <source>the column %1</source>
@@ -538,6 +624,38 @@
     <message>
         <source>2026-11-30 or &quot;2026-11-30 10:15&quot;</source>
         <translation>2026-11-30 oder &quot;2026-11-30 10:15&quot;</translation>
+    </message>
+    <message>
+        <source>(no value)</source>
+        <translation>(kein Wert)</translation>
+    </message>
+    <message>
+        <source>Values</source>
+        <translation>Werte</translation>
+    </message>
+    <message>
+        <source>Fields</source>
+        <translation>Felder</translation>
+    </message>
+    <message>
+        <source>Fields and values</source>
+        <translation>Felder und Werte</translation>
+    </message>
+    <message>
+        <source>%1; + counts only the newest messages</source>
+        <translation>%1; + zählt nur die neuesten Nachrichten</translation>
+    </message>
+    <message>
+        <source>%1, in the messages found</source>
+        <translation>%1, in den gefundenen Nachrichten</translation>
+    </message>
+    <message>
+        <source>Keywords and columns</source>
+        <translation>Schlüsselwörter und Spalten</translation>
+    </message>
+    <message>
+        <source>anywhere, as text</source>
+        <translation>überall, als Text</translation>
     </message>
 </context>
 <context>
@@ -585,30 +703,6 @@
     <message>
         <source>Choose dates…</source>
         <translation>Zeitraum wählen…</translation>
-    </message>
-    <message>
-        <source>Outcome</source>
-        <translation>Ergebnis</translation>
-    </message>
-    <message>
-        <source>Any outcome</source>
-        <translation>Jedes Ergebnis</translation>
-    </message>
-    <message>
-        <source>With warnings</source>
-        <translation>Mit Warnungen</translation>
-    </message>
-    <message>
-        <source>Status of a connector</source>
-        <translation>Status eines Konnektors</translation>
-    </message>
-    <message>
-        <source>Waiting here or in a later channel</source>
-        <translation>Wartet hier oder in einem späteren Kanal</translation>
-    </message>
-    <message>
-        <source>Failed here or in a later channel</source>
-        <translation>Hier oder in einem späteren Kanal fehlgeschlagen</translation>
     </message>
 </context>
 <context>
@@ -670,8 +764,8 @@
         <translation>Dateien</translation>
     </message>
     <message>
-        <source>Queue and threads</source>
-        <translation>Verarbeitung</translation>
+        <source>General</source>
+        <translation>Allgemein</translation>
     </message>
 </context>
 <context>
@@ -867,14 +961,6 @@
 <context>
     <name>MessageFilter</name>
     <message>
-        <source>status: expects letters or names, as in status:E,Q or status:error</source>
-        <translation>status: erwartet Buchstaben oder Wörter, etwa status:E,Q oder status:error</translation>
-    </message>
-    <message>
-        <source>“%1” is not a status: R received, F filtered, T transformed, S sent, Q queued, E error, P pending</source>
-        <translation>„%1“ ist kein Status: R received, F filtered, T transformed, S sent, Q queued, E error, P pending</translation>
-    </message>
-    <message>
         <source>“%1” is not a connector of this channel: %2</source>
         <translation>„%1“ ist kein Konnektor dieses Kanals: %2</translation>
     </message>
@@ -975,10 +1061,6 @@
         <translation>in der Response Map</translation>
     </message>
     <message>
-        <source>“-” negates status:, has:, processed:, columns and text, but not %1:</source>
-        <translation>„-“ kehrt status:, has:, processed:, Spalten und Texte um, nicht %1:</translation>
-    </message>
-    <message>
         <source>%1: expects a time: %2</source>
         <translation>%1: erwartet eine Zeit: %2</translation>
     </message>
@@ -1003,14 +1085,6 @@
         <translation>„%1“ ist kein regulärer Ausdruck: %2; vor ein Zeichen, das für sich selbst steht, gehört \</translation>
     </message>
     <message>
-        <source>%1 needs a value to compare with, as in %1&gt;5</source>
-        <translation>%1 ist mit etwas zu vergleichen, etwa %1&gt;5</translation>
-    </message>
-    <message>
-        <source>%1 is not a text column: compare it with =, !=, &lt;, &lt;=, &gt; or &gt;=</source>
-        <translation>%1 ist kein Text: Vergleiche gehen mit =, !=, &lt;, &lt;=, &gt; oder &gt;=</translation>
-    </message>
-    <message>
         <source>%1 expects a number, not “%2”</source>
         <translation>%1 ist eine Zahl, „%2“ ist keine</translation>
     </message>
@@ -1021,42 +1095,6 @@
     <message>
         <source>%1 expects a time: %2</source>
         <translation>%1 ist eine Zeit: %2</translation>
-    </message>
-    <message>
-        <source>Unknown keyword “%1”. Keywords include status:, connector:, after:, before:, on:, id:, original:, import:, attempts:, has:, processed:, error:, text:, raw:, sent: and others</source>
-        <translation>Das Wort „%1“ gibt es nicht. Möglich sind status:, connector:, after:, before:, on:, id:, original:, import:, attempts:, has:, processed:, error:, text:, raw:, sent: und ähnliche</translation>
-    </message>
-    <message>
-        <source>; columns are %1</source>
-        <translation>; Spalten sind %1</translation>
-    </message>
-    <message>
-        <source>; use quotes to search the content</source>
-        <translation>; was im Inhalt zu suchen ist, gehört in Anführungszeichen</translation>
-    </message>
-    <message>
-        <source>“and” is not needed because all terms must match; quote the word to search for it</source>
-        <translation>„and“ braucht es nicht, denn alles muss zutreffen; in Anführungszeichen wird danach gesucht</translation>
-    </message>
-    <message>
-        <source>Use “-” to negate a term, as in -status:F; quote “not” to search for it</source>
-        <translation>„-“ kehrt einen Begriff um, wie in -status:F; in Anführungszeichen wird nach „not“ gesucht</translation>
-    </message>
-    <message>
-        <source>Commas list values of a text column, as in name=a,b; quote a value that contains one</source>
-        <translation>Kommas trennen Werte einer Textspalte, etwa name=a,b; ein Wert mit Komma gehört in Anführungszeichen</translation>
-    </message>
-    <message>
-        <source>“or” is not supported: list statuses with commas, as in status:E,Q, and likewise the values of a column; quote the word to search for it</source>
-        <translation>„or“ wird nicht unterstützt: Status mit Kommas aufzählen, etwa status:E,Q, ebenso die Werte einer Spalte; in Anführungszeichen wird das Wort gesucht</translation>
-    </message>
-    <message>
-        <source>Write a comparison without spaces, as in name=a; use quotes to search for this text</source>
-        <translation>Einen Vergleich ohne Leerzeichen schreiben, etwa name=a; in Anführungszeichen wird dieser Text gesucht</translation>
-    </message>
-    <message>
-        <source>Commas list values, as in PID-8=F,M; quote a value that contains one</source>
-        <translation>Kommas trennen Werte, wie in PID-8=F,M; einen Wert mit Komma in Anführungszeichen setzen</translation>
     </message>
     <message>
         <source>Write a path as in PID-5.1, /Patient/id/@value or $.name[0]; use quotes to search for this text</source>
@@ -1079,20 +1117,12 @@
         <translation>outcome: erwartet failed, waiting, unconfirmed, resolved, delivered oder filtered</translation>
     </message>
     <message>
-        <source>No outcome matches all of these terms</source>
-        <translation>Kein Ergebnis passt zu all diesen Begriffen</translation>
-    </message>
-    <message>
         <source>“%1” is not among the channels that are searched</source>
         <translation>„%1“ gehört nicht zu den durchsuchten Kanälen</translation>
     </message>
     <message>
         <source>processed by this revision of the channel</source>
         <translation>von dieser Revision des Kanals verarbeitet</translation>
-    </message>
-    <message>
-        <source>id: takes one list of numbers, as in id:5,8,13</source>
-        <translation>id: erwartet eine einzige Liste von Zahlen, etwa id:5,8,13</translation>
     </message>
     <message>
         <source>one of several values: a,b,c</source>
@@ -1131,40 +1161,12 @@
         <translation>has: erwartet error, failure, waiting, warning, resolved-warning, repair oder attachment</translation>
     </message>
     <message>
-        <source>The fields before and after “where” must be in the same segment or item</source>
-        <translation>Die Felder vor und nach „where“ müssen im selben Segment oder Element stehen</translation>
-    </message>
-    <message>
-        <source>Write a field as $.name[0].family, /Patient/name[1]/family, //row[1]/column1 or NM1[2]-3; use quotes to search the content</source>
-        <translation>Ein Feld wird als $.name[0].family, /Patient/name[1]/family, //row[1]/column1 oder NM1[2]-3 geschrieben; mit Anführungszeichen wird der Inhalt durchsucht</translation>
-    </message>
-    <message>
-        <source>Put the value last, as in PID-3.1 where PID-3.5 is MR=123</source>
-        <translation>Der Wert steht am Ende, etwa PID-3.1 where PID-3.5 is MR=123</translation>
-    </message>
-    <message>
         <source>name, identifier or birth date</source>
         <translation>Name, Kennung oder Geburtsdatum</translation>
     </message>
     <message>
-        <source>patient: matches whole words. To find a part of a name, search for text or for a field, as in PID-5.1=Sm*</source>
-        <translation>patient: findet ganze Wörter. Einen Teil eines Namens findet eine Suche nach Text oder einem Feld, etwa PID-5.1=Sm*</translation>
-    </message>
-    <message>
         <source>patient: expects a name, an identifier or a birth date, as in patient:&quot;Ann Lee 1944-02-11&quot;</source>
         <translation>patient: erwartet einen Namen, eine Kennung oder ein Geburtsdatum, etwa patient:&quot;Ann Lee 1944-02-11&quot;</translation>
-    </message>
-    <message>
-        <source>patient: describes one patient. To list identifiers, use their field, as in PID-3.1=123,456</source>
-        <translation>patient: beschreibt einen Patienten. Für mehrere Kennungen deren Feld verwenden, etwa PID-3.1=123,456</translation>
-    </message>
-    <message>
-        <source>Compare the field %1 with =, != or ~; &gt; and &lt; take a number such as 6.5, or a date such as 20260302 or 202603020930</source>
-        <translation>Das Feld %1 mit =, != oder ~ vergleichen; &gt; und &lt; erwarten eine Zahl wie 6.5 oder ein Datum wie 20260302 oder 202603020930</translation>
-    </message>
-    <message>
-        <source>“or” is not supported: list the words, as in any:400100,400107; quote the word to search for it</source>
-        <translation>„or“ wird nicht unterstützt: die Wörter auflisten, etwa any:400100,400107; in Anführungszeichen wird das Wort gesucht</translation>
     </message>
     <message>
         <source>Put all words about the patient in quotes, as in patient:&quot;Ann Lee&quot;. Words after the quotes are searched as text</source>
@@ -1183,28 +1185,8 @@
         <translation>in jedem Inhalt; text~ erwartet einen regulären Ausdruck</translation>
     </message>
     <message>
-        <source>%1 must be followed by a colon, or by ~ and a regular expression</source>
-        <translation>Auf %1 muss ein Doppelpunkt folgen oder ~ und ein regulärer Ausdruck</translation>
-    </message>
-    <message>
         <source>%1 must be followed by a colon, as in %1:</source>
         <translation>Auf %1 muss ein Doppelpunkt folgen, wie in %1:</translation>
-    </message>
-    <message>
-        <source>patient: no longer takes a key that begins with #p. Search for the identifier alone</source>
-        <translation>patient: nimmt keinen Schlüssel mehr an, der mit #p beginnt. Nur nach der Kennung suchen</translation>
-    </message>
-    <message>
-        <source>Negate a condition in words, as in PID-8 is not &quot;F&quot;</source>
-        <translation>Eine Bedingung in Worten verneinen, wie in PID-8 is not &quot;F&quot;</translation>
-    </message>
-    <message>
-        <source>After “where”, write a condition such as OBX-3 is &quot;K&quot;</source>
-        <translation>Nach „where“ eine Bedingung schreiben, etwa OBX-3 is &quot;K&quot;</translation>
-    </message>
-    <message>
-        <source>After a stage and a connector, name a field, as in sent[Lab]:PID-8=F. To search that connector for text, use connector:</source>
-        <translation>Nach Stufe und Konnektor ein Feld nennen, wie in sent[Lab]:PID-8=F. Nach Text in diesem Konnektor sucht connector:</translation>
     </message>
     <message>
         <source>The part of this rule&apos;s condition in parentheses cannot be searched for. If you leave it out, the search may find messages that the rule does not accept</source>
@@ -1219,12 +1201,160 @@
         <translation>Eine Suche prüft Felder wie PID-5.1 oder $.id und führt kein Skript aus; in Anführungszeichen wird nach den Wörtern „%1“ gesucht</translation>
     </message>
     <message>
-        <source>To search for the words, write %1</source>
-        <translation>Für die Suche nach den Wörtern %1 schreiben</translation>
+        <source>time of receipt, such as 10:30</source>
+        <translation>Uhrzeit des Empfangs, etwa 10:30</translation>
     </message>
     <message>
-        <source>“%1” can be read in two ways. For the condition, write %2. %3</source>
-        <translation>„%1“ lässt sich auf zwei Arten lesen. Für die Bedingung %2 schreiben. %3</translation>
+        <source>%1 takes one value. Join whole conditions with “or”</source>
+        <translation>%1 erwartet einen einzigen Wert. Ganze Bedingungen mit „or“ verbinden</translation>
+    </message>
+    <message>
+        <source>Compare %1 with “is”, or with &lt; or &gt; and one value</source>
+        <translation>%1 mit „is“ vergleichen, oder mit &lt; or &gt; und einem einzigen Wert</translation>
+    </message>
+    <message>
+        <source>Compare %1 with “is” or “is not”</source>
+        <translation>%1 mit „is“ oder „is not“ vergleichen</translation>
+    </message>
+    <message>
+        <source>“%1” is not a status, but an outcome: write outcome is %1</source>
+        <translation>„%1“ ist kein Status, sondern ein Ergebnis: outcome is %1 schreiben</translation>
+    </message>
+    <message>
+        <source>“%1” is not a status: R received, F filtered, T transformed, S sent, Q queued, E error, P pending. For a field of that name, write its path, as in $.status</source>
+        <translation>„%1“ ist kein Status: R received, F filtered, T transformed, S sent, Q queued, E error, P pending. Für ein Feld dieses Namens dessen Pfad schreiben, etwa $.status</translation>
+    </message>
+    <message>
+        <source>A search has one condition on connector. List the names, as in connector is a, b</source>
+        <translation>Eine Suche hat nur eine Bedingung für connector. Die Namen aufzählen, etwa connector is a, b</translation>
+    </message>
+    <message>
+        <source>patient: matches whole words. To find a part of a name, search for text or for a field, as in PID-5.1 starts with Sm</source>
+        <translation>patient: findet ganze Wörter. Einen Teil eines Namens findet eine Suche nach Text oder einem Feld, etwa PID-5.1 starts with Sm</translation>
+    </message>
+    <message>
+        <source>patient: describes one patient. To list several, write patient is 123 or 456</source>
+        <translation>patient: beschreibt einen Patienten. Für mehrere patient is 123 or 456 schreiben</translation>
+    </message>
+    <message>
+        <source>Write %1 contains &quot;a&quot;, or %1 matches and a regular expression; put the words in quotes to search for them</source>
+        <translation>%1 contains &quot;a&quot; schreiben, oder %1 matches und einen regulären Ausdruck; in Anführungszeichen wird nach den Wörtern gesucht</translation>
+    </message>
+    <message>
+        <source>At character %1, “%2”: %3</source>
+        <translation>Bei Zeichen %1, „%2“: %3</translation>
+    </message>
+    <message>
+        <source>“%1” is no condition. To act on the messages that contain this text, put it in quotes: %2</source>
+        <translation>„%1“ ist keine Bedingung. Um auf die Nachrichten zu wirken, die diesen Text enthalten, ihn in Anführungszeichen setzen: %2</translation>
+    </message>
+    <message>
+        <source>The value of %1 may be missing. Write its operator with a space on both sides, or on neither</source>
+        <translation>Der Wert von %1 fehlt vielleicht. Den Operator mit Leerzeichen auf beiden Seiten oder auf keiner schreiben</translation>
+    </message>
+    <message>
+        <source>Two conditions on %1 could mean both or either. Join them with “and”, or list the values with commas</source>
+        <translation>Zwei Bedingungen für %1 können beide oder eine von beiden meinen. Mit „and“ verbinden oder die Werte mit Kommas aufzählen</translation>
+    </message>
+    <message>
+        <source>%1 says where the whole search looks, so it cannot be negated, or stand in parentheses or beside “or”. List the names, as in %1 is &quot;a&quot;, &quot;b&quot;</source>
+        <translation>%1 bestimmt, wo die ganze Suche sucht, und kann daher weder verneint werden noch in Klammern oder neben „or“ stehen. Die Namen aufzählen, etwa %1 is &quot;a&quot;, &quot;b&quot;</translation>
+    </message>
+    <message>
+        <source>“%1” is no keyword, column or field. Write a field as PID-5.1, $.%1 or //%1, and put text in quotes</source>
+        <translation>„%1“ ist weder Schlüsselwort noch Spalte noch Feld. Ein Feld als PID-5.1, $.%1 oder //%1 schreiben und Text in Anführungszeichen setzen</translation>
+    </message>
+    <message>
+        <source>%1. The columns are %2</source>
+        <translation>%1. Die Spalten sind %2</translation>
+    </message>
+    <message>
+        <source>After this stage, name a field, as in sent[Lab]:PID-8 is F. To search one connector for text, use connector:</source>
+        <translation>Nach dieser Stufe ein Feld nennen, wie in sent[Lab]:PID-8 is F. Nach Text in einem einzelnen Konnektor sucht connector:</translation>
+    </message>
+    <message>
+        <source>Compare an XML path with = or “is”, or put this text in quotes</source>
+        <translation>Einen XML-Pfad mit = oder „is“ vergleichen, oder diesen Text in Anführungszeichen setzen</translation>
+    </message>
+    <message>
+        <source>Write a field as $.name[0].family, /Patient/name[1]/family, //row[1]/column1 or NM1[2]-3; use quotes to search for this text</source>
+        <translation>Ein Feld wird als $.name[0].family, /Patient/name[1]/family, //row[1]/column1 oder NM1[2]-3 geschrieben; in Anführungszeichen wird dieser Text gesucht</translation>
+    </message>
+    <message>
+        <source>Say with parentheses what “or” joins, as in status is error and (id is 5 or has:warning)</source>
+        <translation>Mit Klammern angeben, was „or“ verbindet, etwa status is error and (id is 5 or has:warning)</translation>
+    </message>
+    <message>
+        <source>“%1” needs a condition on each side; quote the word to search for it</source>
+        <translation>„%1“ braucht auf jeder Seite eine Bedingung; in Anführungszeichen wird das Wort gesucht</translation>
+    </message>
+    <message>
+        <source>Put parentheses around several conditions after “where”, as in where (OBX-3 is K and OBX-11 is F), or around a condition that stands by itself</source>
+        <translation>Mehrere Bedingungen nach „where“ einklammern, wie in where (OBX-3 is K and OBX-11 is F), oder eine Bedingung einklammern, die für sich steht</translation>
+    </message>
+    <message>
+        <source>Write a whole condition before “where”, as in OBX-5 &gt; 6 where OBX-3 is K</source>
+        <translation>Vor „where“ eine ganze Bedingung schreiben, etwa OBX-5 &gt; 6 where OBX-3 is K</translation>
+    </message>
+    <message>
+        <source>This parenthesis closes nothing</source>
+        <translation>Diese Klammer schließt nichts</translation>
+    </message>
+    <message>
+        <source>At most %1 parentheses can be open</source>
+        <translation>Höchstens %1 Klammern können offen sein</translation>
+    </message>
+    <message>
+        <source>A condition is missing after this parenthesis</source>
+        <translation>Nach dieser Klammer fehlt eine Bedingung</translation>
+    </message>
+    <message>
+        <source>This parenthesis is not closed</source>
+        <translation>Diese Klammer wird nicht geschlossen</translation>
+    </message>
+    <message>
+        <source>The quotes are empty</source>
+        <translation>Zwischen den Anführungszeichen steht nichts</translation>
+    </message>
+    <message>
+        <source>After “where”, write conditions on fields of the same segment or item, as in where OBX-3 is K or where (OBX-3 is K and OBX-11 is F)</source>
+        <translation>Nach „where“ Bedingungen für Felder desselben Segments oder Elements schreiben, etwa where OBX-3 is K oder where (OBX-3 is K and OBX-11 is F)</translation>
+    </message>
+    <message>
+        <source>“is exactly” respects case; write “is” to ignore it</source>
+        <translation>„is exactly“ beachtet die Groß- und Kleinschreibung; „is“ ignoriert sie</translation>
+    </message>
+    <message>
+        <source>Put the whole value in quotes, and double the quotation marks in it</source>
+        <translation>Den ganzen Wert in Anführungszeichen setzen und die Anführungszeichen darin verdoppeln</translation>
+    </message>
+    <message>
+        <source>The operators are =, ==, !=, &lt;, &lt;=, &gt;, &gt;=, ~ and !~. Put a value that begins like one in quotes</source>
+        <translation>Die Operatoren sind =, ==, !=, &lt;, &lt;=, &gt;, &gt;=, ~ und !~. Einen Wert, der wie ein Operator beginnt, in Anführungszeichen setzen</translation>
+    </message>
+    <message>
+        <source>Commas list values, and one is missing; quote a value that contains a comma or reads like a condition</source>
+        <translation>Kommas trennen Werte, und einer fehlt; einen Wert, der ein Komma enthält oder wie eine Bedingung aussieht, in Anführungszeichen setzen</translation>
+    </message>
+    <message>
+        <source>%1 needs a value: %2</source>
+        <translation>%1 braucht einen Wert: %2</translation>
+    </message>
+    <message>
+        <source>%1 needs a value to compare with. For none, write %1 is empty; quote a value that reads like a condition</source>
+        <translation>%1 braucht einen Vergleichswert. Für keinen Wert %1 is empty schreiben; einen Wert, der wie eine Bedingung aussieht, in Anführungszeichen setzen</translation>
+    </message>
+    <message>
+        <source>&gt; and &lt; take a number such as 6.5, or a date such as 20260302 or 202603020930</source>
+        <translation>&gt; und &lt; erwarten eine Zahl wie 6.5 oder ein Datum wie 20260302 oder 202603020930</translation>
+    </message>
+    <message>
+        <source>%1 is not a text column: compare it with one value and =, !=, &lt;, &lt;=, &gt; or &gt;=</source>
+        <translation>%1 ist keine Textspalte: Vergleiche gehen mit einem einzigen Wert und =, !=, &lt;, &lt;=, &gt; oder &gt;=</translation>
+    </message>
+    <message>
+        <source>For a column without a value, write %1 is empty by itself</source>
+        <translation>Für eine Spalte ohne Wert nur %1 is empty schreiben</translation>
     </message>
 </context>
 <context>
@@ -1521,6 +1651,10 @@
         <source>The content was built while an earlier destination had failed or was queued</source>
         <translation>Der Inhalt entstand, als ein früheres Ziel fehlgeschlagen oder eingereiht war</translation>
     </message>
+    <message>
+        <source>The broker has discarded the document for lack of a subscriber</source>
+        <translation>Der Broker hat das Dokument mangels Abonnent verworfen</translation>
+    </message>
 </context>
 <context>
     <name>PathFeed</name>
@@ -1560,6 +1694,10 @@
         <source>Failed</source>
         <translation>Fehlgeschlagen</translation>
     </message>
+    <message>
+        <source>No subscriber</source>
+        <translation>Kein Abonnent</translation>
+    </message>
 </context>
 <context>
     <name>PeerFields</name>
@@ -1592,10 +1730,6 @@
     <message>
         <source>Monthly</source>
         <translation>Monatlich</translation>
-    </message>
-    <message>
-        <source>Skips recently modified files, which may still be incomplete, until a later poll.</source>
-        <translation>In eine eben geänderte Datei wird vielleicht noch geschrieben. Sie wird später gelesen.</translation>
     </message>
     <message>
         <source>Millrace never reuses a connection that the remote host has closed, regardless of this setting.</source>
@@ -2210,10 +2344,6 @@
         <translation>Millisekunden, die eine Verbindung ohne Nachricht offen bleibt; 0 schließt sie nie.</translation>
     </message>
     <message>
-        <source>The minimum time since the file was last modified, in milliseconds.</source>
-        <translation>Millisekunden, die eine Datei unverändert gewesen sein muss.</translation>
-    </message>
-    <message>
         <source>Milliseconds to wait before retrying a failed message.</source>
         <translation>Millisekunden bis zum nächsten Versuch einer fehlgeschlagenen Nachricht.</translation>
     </message>
@@ -2670,10 +2800,6 @@
         <translation>Die Elemente der Datensätze heißen row1, row2 und so weiter.</translation>
     </message>
     <message>
-        <source>Writes to a temporary file and renames it when complete. Always overwrites; never appends.</source>
-        <translation>Die Datei erhält ihren Namen, wenn sie vollständig ist, so liest niemand eine halbe. Ersetzt, hängt nie an.</translation>
-    </message>
-    <message>
         <source>The ID of the target channel. If none is selected, the message is discarded.</source>
         <translation>Die Id des Kanals, der die Nachricht erhält; none verwirft sie.</translation>
     </message>
@@ -2972,10 +3098,6 @@
     <message>
         <source>Where the response is sent.</source>
         <translation>Worüber die Antwort gesendet wird.</translation>
-    </message>
-    <message>
-        <source>The files to read: comma-separated patterns with * and ?, or a regular expression that matches the whole name.</source>
-        <translation>Welche Dateien gelesen werden: Namen mit * und ?, durch Kommas getrennt, oder ein regulärer Ausdruck für ganze Namen.</translation>
     </message>
     <message>
         <source>The order in which files are processed, ascending.</source>
@@ -3442,10 +3564,6 @@
         <translation>Eine @page-Regel in der Vorlage hat Vorrang.</translation>
     </message>
     <message>
-        <source>An existing file of this name is replaced.</source>
-        <translation>Eine vorhandene Datei dieses Namens wird ersetzt.</translation>
-    </message>
-    <message>
         <source>Document type</source>
         <translation>Dokumenttyp</translation>
     </message>
@@ -3744,10 +3862,6 @@
     <message>
         <source>Sent with the response to each message.</source>
         <translation>Werden mit der Antwort auf jede Nachricht gesendet.</translation>
-    </message>
-    <message>
-        <source>The character set of responses. Requests declare their own.</source>
-        <translation>Der Zeichensatz der Antworten. Anfragen geben ihren eigenen an.</translation>
     </message>
     <message>
         <source>Base context path</source>
@@ -5030,10 +5144,6 @@
         <translation>Wohin das Dokument geht. Bei einem Anhang ist die Antwort sein Token.</translation>
     </message>
     <message>
-        <source>Leave empty to keep the original name. With a fixed or the original name, an existing file is replaced. With other variables in the name, a number is added instead.</source>
-        <translation>Leer: der bisherige Name. Bei einem festen oder dem bisherigen Namen wird eine vorhandene Datei ersetzt. Enthält der Name andere Variablen, wird stattdessen eine Nummer angehängt.</translation>
-    </message>
-    <message>
         <source>Leave empty to keep the original name. If a file has that name already, a number is added.</source>
         <translation>Leer: der bisherige Name. Heißt schon eine Datei so, wird eine Nummer angehängt.</translation>
     </message>
@@ -5120,10 +5230,6 @@
     <message>
         <source>Wait for delivery</source>
         <translation>Auf Zustellung warten</translation>
-    </message>
-    <message>
-        <source>Commits a record, and takes the next, only when nothing waits in this channel&apos;s queues. Another engine can then take over in order.</source>
-        <translation>Bestätigt einen Datensatz und nimmt den nächsten erst, wenn in den Warteschlangen dieses Kanals nichts wartet. Eine andere Engine kann dann in der richtigen Reihenfolge übernehmen.</translation>
     </message>
     <message>
         <source>Stores the value of each record as Base64.</source>
@@ -5248,6 +5354,94 @@
     <message>
         <source>means one minute</source>
         <translation>bedeutet eine Minute</translation>
+    </message>
+    <message>
+        <source>Fetch sample rows</source>
+        <translation>Beispielzeilen abrufen</translation>
+    </message>
+    <message>
+        <source>Runs the query without changing anything, and adds its first ten rows to the samples.</source>
+        <translation>Führt die Abfrage aus, ohne etwas zu ändern, und fügt ihre ersten zehn Zeilen den Beispielen hinzu.</translation>
+    </message>
+    <message>
+        <source>The first rows were fetched as samples. None was changed.</source>
+        <translation>Die ersten Zeilen wurden als Beispiele abgerufen. Keine wurde geändert.</translation>
+    </message>
+    <message>
+        <source>Usually contains a variable, such as ${UUID}.pdf.</source>
+        <translation>Enthält meist eine Variable, etwa ${UUID}.pdf.</translation>
+    </message>
+    <message>
+        <source>File exists</source>
+        <translation>Datei vorhanden</translation>
+    </message>
+    <message>
+        <source>What happens if another file has that name. OIE always overwrites.</source>
+        <translation>Was geschieht, wenn eine andere Datei diesen Namen hat. OIE überschreibt immer.</translation>
+    </message>
+    <message>
+        <source>Overwrite</source>
+        <translation>Überschreiben</translation>
+    </message>
+    <message>
+        <source>Error</source>
+        <translation>Fehler</translation>
+    </message>
+    <message>
+        <source>The files to read: comma-separated patterns with * and ?, or a regular expression that matches the whole name. Files that end in .part, .filepart or .tmp are read only if a pattern names that.</source>
+        <translation>Welche Dateien gelesen werden: Muster mit * und ?, durch Kommas getrennt, oder ein regulärer Ausdruck für den ganzen Namen. Dateien, die auf .part, .filepart oder .tmp enden, werden nur gelesen, wenn ein Muster diese Endung nennt.</translation>
+    </message>
+    <message>
+        <source>Leave empty to keep the original name. If a file has that name already, a number is added. Only a name without variables replaces it.</source>
+        <translation>Leer lassen, um den ursprünglichen Namen zu behalten. Hat schon eine Datei diesen Namen, wird eine Zahl angefügt. Nur ein Name ohne Variablen ersetzt sie.</translation>
+    </message>
+    <message>
+        <source>Waits until a file has stopped changing, because it may still be incomplete.</source>
+        <translation>Wartet, bis sich eine Datei nicht mehr ändert, weil sie noch unvollständig sein kann.</translation>
+    </message>
+    <message>
+        <source>How long a file must have been unchanged, in milliseconds.</source>
+        <translation>Wie lange eine Datei unverändert sein muss, in Millisekunden.</translation>
+    </message>
+    <message>
+        <source>Writes to a file that ends in .tmp, and renames it when complete. Never appends.</source>
+        <translation>Schreibt in eine Datei, die auf .tmp endet, und benennt sie um, wenn sie vollständig ist. Hängt nie an.</translation>
+    </message>
+    <message>
+        <source>The character set of responses.</source>
+        <translation>Der Zeichensatz der Antworten.</translation>
+    </message>
+    <message>
+        <source>Request encoding</source>
+        <translation>Zeichensatz der Anfrage</translation>
+    </message>
+    <message>
+        <source>The character set of requests. A fixed one overrides what they declare. OIE reads undeclared text as ISO-8859-1.</source>
+        <translation>Der Zeichensatz der Anfragen. Ein fester hat Vorrang vor dem, den sie angeben. OIE liest Text ohne Angabe als ISO-8859-1.</translation>
+    </message>
+    <message>
+        <source>ISO-8859-1, unless Content-Type says otherwise</source>
+        <translation>ISO-8859-1, wenn Content-Type nichts anderes angibt</translation>
+    </message>
+    <message>
+        <source>Commits a record, and takes the next of its partition, only when it has left this channel&apos;s queues. Another engine can then take over in order.</source>
+        <translation>Bestätigt einen Datensatz und nimmt den nächsten seiner Partition erst, wenn er die Warteschlangen dieses Kanals verlassen hat. Eine andere Engine kann dann in der richtigen Reihenfolge übernehmen.</translation>
+    </message>
+    <message>
+        <source>Fail on a NACK</source>
+        <translation>Bei NACK fehlschlagen</translation>
+    </message>
+    <message>
+        <source>An HL7 acknowledgment that rejects the message makes it fail. Unlike Validate response, this accepts any other response.</source>
+        <translation>Eine HL7-Quittung, die die Nachricht ablehnt, lässt sie fehlschlagen. Anders als bei „Antwort validieren“ wird jede andere Antwort angenommen.</translation>
+    </message>
+    <message>
+        <source>Allow an outdated server</source>
+        <translation>Veralteten Server erlauben</translation>
+    </message>
+    <message>
+        <source>Connects to a server without secure renegotiation. An attacker on the network could then put data in front of what is sent.</source>
+        <translation>Verbindet sich mit einem Server ohne sichere Neuaushandlung. Ein Angreifer im Netz könnte dann dem Gesendeten Daten voranstellen.</translation>
     </message>
 </context>
 <context>
@@ -5673,6 +5867,18 @@
         <source>None of the chosen messages is stored.</source>
         <translation>Keine der gewählten Nachrichten ist gespeichert.</translation>
     </message>
+    <message>
+        <source>The content is known to be damaged, and would be sent as it is.</source>
+        <translation>Der Inhalt ist als beschädigt bekannt und würde so gesendet, wie er ist.</translation>
+    </message>
+    <message>
+        <source>Message %1 was overtaken by message %2 for the same patient, which was sent.</source>
+        <translation>Nachricht %1 wurde von Nachricht %2 zum selben Patienten überholt, die gesendet wurde.</translation>
+    </message>
+    <message>
+        <source>Message %1 was overtaken by message %2 for the same patient, which is queued.</source>
+        <translation>Nachricht %1 wurde von Nachricht %2 zum selben Patienten überholt, die eingereiht ist.</translation>
+    </message>
 </context>
 <context>
     <name>SaveContent</name>
@@ -5707,6 +5913,37 @@
     <message>
         <source>Save…</source>
         <translation>Speichern…</translation>
+    </message>
+</context>
+<context>
+    <name>SecretsQuestion</name>
+    <message>
+        <source>Export with passwords?</source>
+        <translation>Mit Passwörtern exportieren?</translation>
+    </message>
+    <message>
+        <source>Whoever has the file could read the secrets in:</source>
+        <translation>Wer die Datei hat, könnte die Geheimnisse an diesen Stellen lesen:</translation>
+    </message>
+    <message>
+        <source>Include them</source>
+        <translation>Einbeziehen</translation>
+    </message>
+    <message>
+        <source>Leave them out</source>
+        <translation>Auslassen</translation>
+    </message>
+    <message>
+        <source>A password in a script or a request cannot be left out. To export without it, move it to the configuration map first.</source>
+        <translation>Ein Passwort in einem Skript oder einer Anfrage lässt sich nicht auslassen. Für einen Export ohne das Passwort dieses zuerst in die Konfigurations-Map verschieben.</translation>
+    </message>
+    <message>
+        <source>If you leave them out, enter them again after the import and before you deploy. OIE would try the placeholder __SECRET__ as a password, which can lock an account.</source>
+        <translation>Werden sie ausgelassen, sind sie nach dem Import und vor dem Bereitstellen neu einzugeben. OIE würde den Platzhalter __SECRET__ als Passwort versuchen, was ein Konto sperren kann.</translation>
+    </message>
+    <message>
+        <source>The other values are exported in either case.</source>
+        <translation>Die anderen Werte werden in jedem Fall exportiert.</translation>
     </message>
 </context>
 <context>
@@ -5830,6 +6067,10 @@
     <message>
         <source>Not stored: the storage mode %1 %2. %3 would keep it.</source>
         <translation>Nicht gespeichert: Der Speichermodus %1 %2. %3 würde es speichern.</translation>
+    </message>
+    <message>
+        <source>When this message passed, %1 had no filter rules or transformer steps, or the channel did not store this stage.</source>
+        <translation>Als diese Nachricht durchlief, hatte %1 keine Filterregeln oder Transformer-Schritte, oder der Kanal hat diese Stufe nicht gespeichert.</translation>
     </message>
 </context>
 <context>
@@ -6237,22 +6478,6 @@
         <translation>Texte wie A01, A04, eine ${variable} oder = und ein JavaScript-Ausdruck. Einer muss passen, bei einer verneinten Bedingung keiner.</translation>
     </message>
     <message>
-        <source>If it repeats</source>
-        <translation>Bei Wiederholung</translation>
-    </message>
-    <message>
-        <source>Any value</source>
-        <translation>Mindestens ein Wert</translation>
-    </message>
-    <message>
-        <source>Every value</source>
-        <translation>Jeder Wert</translation>
-    </message>
-    <message>
-        <source>The value at this position</source>
-        <translation>Der Wert an dieser Position</translation>
-    </message>
-    <message>
         <source>An earlier rule, joined by &quot;and&quot;, tests the same repeating item.</source>
         <translation>Eine frühere, mit „und“ verknüpfte Regel prüft dasselbe wiederholte Element.</translation>
     </message>
@@ -6265,14 +6490,6 @@
         <translation>Nein, ein beliebiges</translation>
     </message>
     <message>
-        <source>A field such as OBX-8, a whole condition such as PID-8 is empty, or a JavaScript expression. To select segments, add where OBX-3 is K. You can drag a field here from the sample.</source>
-        <translation>Ein Feld wie OBX-8, eine ganze Bedingung wie PID-8 is empty oder ein JavaScript-Ausdruck. Zur Auswahl von Segmenten where OBX-3 is K anfügen. Ein Feld lässt sich aus dem Beispiel hierher ziehen.</translation>
-    </message>
-    <message>
-        <source>Which of the field&apos;s values must meet the condition. A missing field counts as one empty value.</source>
-        <translation>Welche Werte des Felds die Bedingung erfüllen müssen. Ein fehlendes Feld zählt als ein leerer Wert.</translation>
-    </message>
-    <message>
         <source>Test the same item?</source>
         <translation>Dasselbe Element prüfen?</translation>
     </message>
@@ -6283,6 +6500,18 @@
     <message>
         <source>Every field contains the empty text. To find an empty field, use Does not exist.</source>
         <translation>Jedes Feld enthält den leeren Text. Ein leeres Feld findet „Existiert nicht“.</translation>
+    </message>
+    <message>
+        <source>If</source>
+        <translation>Wenn</translation>
+    </message>
+    <message>
+        <source>Choose or drag in a field, or type a whole condition such as PID-8 is empty. Values are texts such as A01, A04, or a ${variable}.</source>
+        <translation>Ein Feld wählen oder hierher ziehen, oder eine ganze Bedingung wie PID-8 is empty eingeben. Werte sind Texte wie A01, A04 oder eine ${variable}.</translation>
+    </message>
+    <message>
+        <source>A JavaScript expression, a field such as OBX-8, or a whole condition such as PID-8 is empty. You can drag a field here from the sample.</source>
+        <translation>Ein JavaScript-Ausdruck, ein Feld wie OBX-8 oder eine ganze Bedingung wie PID-8 is empty. Ein Feld lässt sich aus dem Beispiel hierher ziehen.</translation>
     </message>
 </context>
 <context>
@@ -6322,6 +6551,25 @@
     <message>
         <source>Unknown type</source>
         <translation>Unbekannte Art</translation>
+    </message>
+</context>
+<context>
+    <name>StepRecipes</name>
+    <message>
+        <source>Reject answers with an HL7 v2 acknowledgment, but the source has another data type.</source>
+        <translation>„Reject“ antwortet mit einer HL7-v2-Quittung, aber die Quelle hat einen anderen Datentyp.</translation>
+    </message>
+    <message>
+        <source>With a source queue, the sender has its reply before any step runs. Turn the source queue off first.</source>
+        <translation>Mit einer Quellwarteschlange hat der Absender seine Antwort, bevor ein Schritt läuft. Zuerst die Quellwarteschlange ausschalten.</translation>
+    </message>
+    <message>
+        <source>The source&apos;s Response accepts every message before it is processed. Change that to Auto-generate (After source transformer) first.</source>
+        <translation>Die „Antwort“ der Quelle nimmt jede Nachricht vor der Verarbeitung an. Sie zuerst auf „Quittung nach dem Quell-Transformer“ stellen.</translation>
+    </message>
+    <message>
+        <source>The sender gets the reply of a destination or script, which a rejection would replace for other messages too. Change the source&apos;s Response to Auto-generate first.</source>
+        <translation>Der Absender erhält die Antwort eines Ziels oder Skripts, die eine Ablehnung auch für andere Nachrichten ersetzen würde. Zuerst die „Antwort“ der Quelle auf eine automatisch erzeugte Quittung stellen.</translation>
     </message>
 </context>
 <context>
@@ -6821,20 +7069,99 @@
         <translation>%1 ist nicht wie erwartet</translation>
     </message>
     <message>
-        <source>%1 of %2 ran without a new problem</source>
-        <translation>%1 von %2 liefen ohne neues Problem</translation>
-    </message>
-    <message>
-        <source>a destination filters the sample, so try its steps with another</source>
-        <translation>ein Ziel filtert das Beispiel aus; prüfen Sie seine Schritte mit einem anderen</translation>
-    </message>
-    <message>
         <source>The result is not as expected</source>
         <translation>Das Ergebnis ist nicht wie erwartet</translation>
     </message>
+</context>
+<context>
+    <name>millrace::authoring::StepCases</name>
     <message>
-        <source>%1 stopped early: at the source&apos;s filter, at a blocked call or at an error that the sample had before</source>
-        <translation>%1 vorzeitig beendet: am Filter der Quelle, an einem blockierten Aufruf oder an einem Fehler, den das Beispiel schon hatte</translation>
+        <source>This sample</source>
+        <translation>Dieses Beispiel</translation>
+    </message>
+    <message>
+        <source>With a value</source>
+        <translation>Mit Wert</translation>
+    </message>
+    <message>
+        <source>Matching value</source>
+        <translation>Passender Wert</translation>
+    </message>
+    <message>
+        <source>Other value</source>
+        <translation>Anderer Wert</translation>
+    </message>
+    <message>
+        <source>Below</source>
+        <translation>Darunter</translation>
+    </message>
+    <message>
+        <source>Equal</source>
+        <translation>Gleich</translation>
+    </message>
+    <message>
+        <source>Above</source>
+        <translation>Darüber</translation>
+    </message>
+    <message>
+        <source>Empty</source>
+        <translation>Leer</translation>
+    </message>
+    <message>
+        <source>Absent</source>
+        <translation>Fehlt</translation>
+    </message>
+    <message>
+        <source>No %1</source>
+        <translation>Ohne %1</translation>
+    </message>
+    <message>
+        <source>Two that differ</source>
+        <translation>Zwei verschiedene</translation>
+    </message>
+    <message>
+        <source>Second %1</source>
+        <translation>Zweites %1</translation>
+    </message>
+    <message>
+        <source>Null</source>
+        <translation>Null</translation>
+    </message>
+    <message>
+        <source>HL7&apos;s null</source>
+        <translation>HL7-Null</translation>
+    </message>
+    <message>
+        <source>With parts</source>
+        <translation>Mit Teilen</translation>
+    </message>
+    <message>
+        <source>Escaped</source>
+        <translation>Mit Escape</translation>
+    </message>
+    <message>
+        <source>With a time</source>
+        <translation>Mit Uhrzeit</translation>
+    </message>
+    <message>
+        <source>No seconds</source>
+        <translation>Ohne Sekunden</translation>
+    </message>
+    <message>
+        <source>No time</source>
+        <translation>Ohne Uhrzeit</translation>
+    </message>
+    <message>
+        <source>Only a year</source>
+        <translation>Nur ein Jahr</translation>
+    </message>
+    <message>
+        <source>Unlisted code</source>
+        <translation>Unbekannter Code</translation>
+    </message>
+    <message>
+        <source>Not a number</source>
+        <translation>Keine Zahl</translation>
     </message>
 </context>
 <context>
@@ -6885,6 +7212,45 @@
     <message>
         <source>Filter</source>
         <translation>Filter</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::AddList</name>
+    <message>
+        <source>Add</source>
+        <translation>Hinzufügen</translation>
+    </message>
+    <message>
+        <source>Type to search steps and recipes</source>
+        <translation>Tippen, um Schritte und Rezepte zu suchen</translation>
+    </message>
+    <message>
+        <source>Search steps and recipes</source>
+        <translation>Schritte und Rezepte suchen</translation>
+    </message>
+    <message>
+        <source>Nothing found</source>
+        <translation>Nichts gefunden</translation>
+    </message>
+    <message>
+        <source>Set a field</source>
+        <translation>Feld setzen</translation>
+    </message>
+    <message>
+        <source>Remove a field or segment</source>
+        <translation>Feld oder Segment entfernen</translation>
+    </message>
+    <message>
+        <source>Loop over segments or items</source>
+        <translation>Schleife über Segmente oder Elemente</translation>
+    </message>
+    <message>
+        <source>Other step types</source>
+        <translation>Weitere Schritttypen</translation>
+    </message>
+    <message>
+        <source>All recipes</source>
+        <translation>Alle Rezepte</translation>
     </message>
 </context>
 <context>
@@ -7678,10 +8044,6 @@
         <translation>Schema, Port und Pfad in der URL des Partners prüfen, und ob sein Listener läuft.</translation>
     </message>
     <message>
-        <source>Signed, split and join</source>
-        <translation>Signiert, mit Aufteilung</translation>
-    </message>
-    <message>
         <source>The message has arrived, but its receipt has not reached the partner. Check the partner&apos;s URL, and then click Retry now, the round arrow above.</source>
         <translation>Die Nachricht ist angekommen, aber ihre Quittung hat den Partner nicht erreicht. Die URL des Partners prüfen und dann oben auf den runden Pfeil „Jetzt wiederholen“ klicken.</translation>
     </message>
@@ -7740,6 +8102,10 @@
     <message>
         <source>Correct the profile, in which we are the receiver, or have the partner correct its own. The partner must then send the message again, unless we pull with receipts: then it offers the message again by itself.</source>
         <translation>Das Profil korrigieren, in dem wir der Empfänger sind, oder den Partner seines korrigieren lassen. Der Partner muss die Nachricht dann erneut senden, außer wir holen sie mit Quittungen: Dann bietet er sie von selbst erneut an.</translation>
+    </message>
+    <message>
+        <source>Encrypted, split and join</source>
+        <translation>Verschlüsselt, mit Aufteilung</translation>
     </message>
 </context>
 <context>
@@ -8173,6 +8539,18 @@
         <source>Blocks %1 channels</source>
         <translation>Blockiert %1 Kanäle</translation>
     </message>
+    <message>
+        <source>Documents</source>
+        <translation>Dokumente</translation>
+    </message>
+    <message>
+        <source>Discarded for lack of a subscriber</source>
+        <translation>Mangels Abonnent verworfen</translation>
+    </message>
+    <message>
+        <source>Show the audit log</source>
+        <translation>Audit-Protokoll anzeigen</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::AuditTab</name>
@@ -8311,6 +8689,10 @@
     <message>
         <source>Resubmit all documents of the type %1 with the status Too many tries?</source>
         <translation>Alle Dokumente des Typs %1 mit dem Status „Zu viele Versuche“ erneut einreichen?</translation>
+    </message>
+    <message>
+        <source>No subscriber</source>
+        <translation>Kein Abonnent</translation>
     </message>
 </context>
 <context>
@@ -8602,10 +8984,6 @@
         <translation>Kein Abonnent erhält dieses Dokument. Es wartet in der Warteschlange %1, bis ein Client sie liest.</translation>
     </message>
     <message>
-        <source>The topic %1 has no subscriber, or none whose selector matches.</source>
-        <translation>Das Topic %1 hat keinen Abonnenten, oder keinen mit passendem Selektor.</translation>
-    </message>
-    <message>
         <source>Document %1 waits in the queue %2, which nobody reads.</source>
         <translation>Dokument %1 wartet in der Warteschlange %2, die niemand liest.</translation>
     </message>
@@ -8656,6 +9034,10 @@
     <message>
         <source>%1 The last error was: %2</source>
         <translation>%1 Der letzte Fehler war: %2</translation>
+    </message>
+    <message>
+        <source>Its type has no subscriber, or none whose selector matches.</source>
+        <translation>Sein Typ hat keinen Abonnenten, oder keinen mit passendem Selektor.</translation>
     </message>
 </context>
 <context>
@@ -8708,6 +9090,18 @@
         <source>Deploying this replaces the subscription to %1. The messages that wait in it (%2) go to Broker › Dead messages.</source>
         <translation>Die Bereitstellung ersetzt das Abonnement von %1. Die darin wartenden Nachrichten (%2) kommen nach Broker › Unzustellbare Nachrichten.</translation>
     </message>
+    <message>
+        <source>Did you mean %1?</source>
+        <translation>Ist %1 gemeint?</translation>
+    </message>
+    <message>
+        <source>Nothing has been sent to %1 since the broker started.</source>
+        <translation>Seit dem Start des Brokers wurde nichts an %1 gesendet.</translation>
+    </message>
+    <message>
+        <source>Nobody reads %1 at present.</source>
+        <translation>Zurzeit liest niemand %1.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::BrokerPage</name>
@@ -8742,6 +9136,10 @@
     <message>
         <source>Broker</source>
         <translation>Broker</translation>
+    </message>
+    <message>
+        <source>for this workspace only</source>
+        <translation>nur für diesen Arbeitsbereich</translation>
     </message>
 </context>
 <context>
@@ -8826,6 +9224,30 @@
         <source>Discard their content</source>
         <translation>Ihren Inhalt verwerfen</translation>
     </message>
+    <message>
+        <source>Allow anonymous clients</source>
+        <translation>Anonyme Clients erlauben</translation>
+    </message>
+    <message>
+        <source>Clients must log in, because there is a user.</source>
+        <translation>Clients müssen sich anmelden, weil es einen Benutzer gibt.</translation>
+    </message>
+    <message>
+        <source>Every account on this machine can read and send messages.</source>
+        <translation>Jedes Konto auf diesem Rechner kann Nachrichten lesen und senden.</translation>
+    </message>
+    <message>
+        <source>The port stays closed until you add a user. Channels need no port.</source>
+        <translation>Der Port bleibt geschlossen, bis ein Benutzer hinzugefügt wird. Kanäle brauchen keinen Port.</translation>
+    </message>
+    <message>
+        <source>The settings were not saved.</source>
+        <translation>Die Einstellungen wurden nicht gespeichert.</translation>
+    </message>
+    <message>
+        <source>Keep the port closed</source>
+        <translation>Port geschlossen halten</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::BrokerTab</name>
@@ -8877,10 +9299,6 @@
         <translation>Noch keine Benutzer</translation>
     </message>
     <message>
-        <source>Until you add a user, any program on this machine can read and send messages. The channels of this workspace need no login.</source>
-        <translation>Solange es keinen Benutzer gibt, kann jedes Programm auf diesem Rechner Nachrichten lesen und senden. Die Kanäle dieses Arbeitsbereichs brauchen keine Anmeldung.</translation>
-    </message>
-    <message>
         <source>New user</source>
         <translation>Neuer Benutzer</translation>
     </message>
@@ -8909,16 +9327,20 @@
         <translation>Dieser Benutzer kann sich dann nicht mehr anmelden.</translation>
     </message>
     <message>
-        <source>Without users, any program on this machine can connect.</source>
-        <translation>Ohne Benutzer kann sich jedes Programm auf diesem Rechner verbinden.</translation>
-    </message>
-    <message>
         <source>The user was not removed.</source>
         <translation>Der Benutzer wurde nicht entfernt.</translation>
     </message>
     <message>
         <source>New user…</source>
         <translation>Neuer Benutzer…</translation>
+    </message>
+    <message>
+        <source>Other programs need a user to connect, unless the settings allow anonymous clients. The channels of this workspace need no login.</source>
+        <translation>Andere Programme brauchen zum Verbinden einen Benutzer, außer die Einstellungen erlauben anonyme Clients. Die Kanäle dieses Arbeitsbereichs brauchen keine Anmeldung.</translation>
+    </message>
+    <message>
+        <source>Without users, the port closes, unless the settings allow anonymous clients.</source>
+        <translation>Ohne Benutzer wird der Port geschlossen, außer die Einstellungen erlauben anonyme Clients.</translation>
     </message>
 </context>
 <context>
@@ -8965,12 +9387,116 @@
         <source>Prune whole messages after (days)</source>
         <translation>Ganze Nachrichten bereinigen nach (Tagen)</translation>
     </message>
+    <message>
+        <source>It streams files, which this mode does not store.</source>
+        <translation>Er streamt Dateien, die dieser Modus nicht speichert.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::Caret</name>
     <message>
         <source>To insert this, first click where it should go, or drag it there.</source>
         <translation>Zum Einfügen zuerst die Zielstelle anklicken oder den Eintrag dorthin ziehen.</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::CaseRows</name>
+    <message>
+        <source>(unchanged)</source>
+        <translation>(unverändert)</translation>
+    </message>
+    <message>
+        <source>(empty)</source>
+        <translation>(leer)</translation>
+    </message>
+    <message>
+        <source>Would accept</source>
+        <translation>Würde annehmen</translation>
+    </message>
+    <message>
+        <source>Would reject</source>
+        <translation>Würde ablehnen</translation>
+    </message>
+    <message>
+        <source>Not checked</source>
+        <translation>Nicht geprüft</translation>
+    </message>
+    <message>
+        <source>Not reached</source>
+        <translation>Nicht erreicht</translation>
+    </message>
+    <message>
+        <source>Its loop would fail</source>
+        <translation>Seine Schleife würde fehlschlagen</translation>
+    </message>
+    <message>
+        <source>Would fail</source>
+        <translation>Würde fehlschlagen</translation>
+    </message>
+    <message>
+        <source>Would fail later: %1</source>
+        <translation>Würde später fehlschlagen: %1</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::CaseSet</name>
+    <message>
+        <source>Not checked</source>
+        <translation>Nicht geprüft</translation>
+    </message>
+    <message>
+        <source>Stored, %1 of %2</source>
+        <translation>Gespeichert, %1 von %2</translation>
+    </message>
+    <message>
+        <source>Would fail</source>
+        <translation>Würde fehlschlagen</translation>
+    </message>
+    <message>
+        <source>Case: %1</source>
+        <translation>Fall: %1</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::CasesPane</name>
+    <message>
+        <source>What it does</source>
+        <translation>Wirkung</translation>
+    </message>
+    <message>
+        <source>Cases</source>
+        <translation>Fälle</translation>
+    </message>
+    <message>
+        <source>Case</source>
+        <translation>Fall</translation>
+    </message>
+    <message>
+        <source>In</source>
+        <translation>Eingabe</translation>
+    </message>
+    <message>
+        <source>Out</source>
+        <translation>Ausgabe</translation>
+    </message>
+    <message>
+        <source>stored messages would fail</source>
+        <translation>gespeicherte Nachrichten würden fehlschlagen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n case(s) would fail</source>
+        <translation>
+            <numerusform>%n Fall würde fehlschlagen</numerusform>
+            <numerusform>%n Fälle würden fehlschlagen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>with other values</source>
+        <translation>mit anderen Werten</translation>
+    </message>
+    <message>
+        <source>Cases need a sample, and a step that reads one of its fields.</source>
+        <translation>Fälle brauchen ein Beispiel und einen Schritt, der eines seiner Felder liest.</translation>
     </message>
 </context>
 <context>
@@ -9677,6 +10203,10 @@
         <source>%1 received so far. Queued messages are also removed, and a running channel is restarted. This cannot be undone.</source>
         <translation>Bisher %1 empfangen. Auch eingereihte Nachrichten werden entfernt, und ein laufender Kanal wird neu gestartet. Das lässt sich nicht rückgängig machen.</translation>
     </message>
+    <message>
+        <source>Nothing was exported.</source>
+        <translation>Es wurde nichts exportiert.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ChannelDocument</name>
@@ -9903,6 +10433,10 @@
         <source>The script cannot be saved.</source>
         <translation>Das Skript lässt sich nicht speichern.</translation>
     </message>
+    <message>
+        <source>Row</source>
+        <translation>Zeile</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ChannelScriptsView</name>
@@ -9955,6 +10489,60 @@
     </message>
 </context>
 <context>
+    <name>millrace::ui::ChipEditor</name>
+    <message>
+        <source>Edit the condition</source>
+        <translation>Bedingung bearbeiten</translation>
+    </message>
+    <message>
+        <source>Find the messages that do not meet this</source>
+        <translation>Die Nachrichten finden, die dies nicht erfüllen</translation>
+    </message>
+    <message>
+        <source>Text of the condition</source>
+        <translation>Text der Bedingung</translation>
+    </message>
+    <message>
+        <source>Apply</source>
+        <translation>Übernehmen</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Split into separate conditions</source>
+        <translation>In einzelne Bedingungen aufteilen</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>Entfernen</translation>
+    </message>
+    <message>
+        <source>“%1” is no field, column or keyword. Press Down to choose one.</source>
+        <translation>„%1“ ist weder Feld noch Spalte noch Schlüsselwort. Zum Auswählen Pfeil nach unten drücken.</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::ChipRemovals</name>
+    <message>
+        <source>Remove %1</source>
+        <translation>%1 entfernen</translation>
+    </message>
+    <message>
+        <source>%1 found without it</source>
+        <translation>%1 Treffer ohne sie</translation>
+    </message>
+    <message>
+        <source>at least %1 found without it</source>
+        <translation>mindestens %1 Treffer ohne sie</translation>
+    </message>
+    <message>
+        <source>none of the newest found without it</source>
+        <translation>ohne sie kein Treffer unter den neuesten</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::ChipRow</name>
     <message>
         <source>Add</source>
@@ -9971,6 +10559,21 @@
     <message>
         <source>New entry</source>
         <translation>Neuer Eintrag</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::ChipStrip</name>
+    <message>
+        <source>More conditions</source>
+        <translation>Weitere Bedingungen</translation>
+    </message>
+    <message>
+        <source>Enter edits this condition, and Delete removes it.</source>
+        <translation>Die Eingabetaste bearbeitet diese Bedingung, Entf entfernt sie.</translation>
+    </message>
+    <message>
+        <source>%1 more</source>
+        <translation>%1 weitere</translation>
     </message>
 </context>
 <context>
@@ -10349,10 +10952,6 @@ Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.
     <message>
         <source>The code &quot;%1&quot; is in the table twice.</source>
         <translation>Der Code „%1“ steht zweimal in der Tabelle.</translation>
-    </message>
-    <message>
-        <source>%1 is not in UTF-8.</source>
-        <translation>%1 ist nicht in UTF-8.</translation>
     </message>
     <message>
         <source>Import codes</source>
@@ -10748,14 +11347,100 @@ Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.
     </message>
 </context>
 <context>
-    <name>millrace::ui::ConditionDialog</name>
+    <name>millrace::ui::ConditionForm</name>
     <message>
-        <source>Only if</source>
-        <translation>Nur wenn</translation>
+        <source>+ Only where another part is…</source>
+        <translation>+ Nur wo für einen anderen Teil gilt…</translation>
     </message>
     <message>
-        <source>Remove the condition</source>
-        <translation>Bedingung entfernen</translation>
+        <source>+ where</source>
+        <translation>+ wobei</translation>
+    </message>
+    <message>
+        <source>Test only the segments or repetitions that meet another condition</source>
+        <translation>Nur die Segmente oder Wiederholungen prüfen, die eine weitere Bedingung erfüllen</translation>
+    </message>
+    <message>
+        <source>Sent to %1</source>
+        <translation>Gesendet an %1</translation>
+    </message>
+    <message>
+        <source>Any stage</source>
+        <translation>Jede Stufe</translation>
+    </message>
+    <message>
+        <source>Remove this row</source>
+        <translation>Diese Zeile entfernen</translation>
+    </message>
+    <message>
+        <source>Stage</source>
+        <translation>Stufe</translation>
+    </message>
+    <message>
+        <source>Which values</source>
+        <translation>Welche Werte</translation>
+    </message>
+    <message>
+        <source>Which of the field&apos;s values must meet the condition. A missing field counts as one empty value.</source>
+        <translation>Welche Werte des Felds die Bedingung erfüllen müssen. Ein fehlendes Feld zählt als ein leerer Wert.</translation>
+    </message>
+    <message>
+        <source>Field</source>
+        <translation>Feld</translation>
+    </message>
+    <message>
+        <source>Field or its name</source>
+        <translation>Feld oder sein Name</translation>
+    </message>
+    <message>
+        <source>Operator</source>
+        <translation>Operator</translation>
+    </message>
+    <message>
+        <source>Values</source>
+        <translation>Werte</translation>
+    </message>
+    <message>
+        <source>Values, with commas between</source>
+        <translation>Werte, durch Kommas getrennt</translation>
+    </message>
+    <message>
+        <source>JavaScript…</source>
+        <translation>JavaScript…</translation>
+    </message>
+    <message>
+        <source>Ignore case</source>
+        <translation>Groß/klein ignorieren</translation>
+    </message>
+    <message>
+        <source>Choose a field.</source>
+        <translation>Ein Feld wählen.</translation>
+    </message>
+    <message>
+        <source>%1 needs a value.</source>
+        <translation>%1 braucht einen Wert.</translation>
+    </message>
+    <message>
+        <source>This selects by one comparison.</source>
+        <translation>Hier wird mit einem einzigen Vergleich ausgewählt.</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::ConditionInput</name>
+    <message>
+        <source>A variable or an expression can only be compared with &quot;is&quot; or &quot;contains&quot;, in its own case. Choose JavaScript… as the operator.</source>
+        <translation>Eine Variable oder ein Ausdruck lässt sich nur mit „is“ oder „contains“ vergleichen, unter Beachtung der Groß- und Kleinschreibung. Als Operator „JavaScript…“ wählen.</translation>
+    </message>
+    <message>
+        <source>%1 is not a field of this message. Choose one from the list, or JavaScript… as the operator.</source>
+        <translation>%1 ist kein Feld dieser Nachricht. Eines aus der Liste wählen, oder „JavaScript…“ als Operator.</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::ConditionLine</name>
+    <message>
+        <source>Condition in JavaScript</source>
+        <translation>Bedingung in JavaScript</translation>
     </message>
 </context>
 <context>
@@ -11082,8 +11767,12 @@ Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.
         <translation>empfangen %1</translation>
     </message>
     <message>
-        <source>Show as a table: observations, HTTP headers, FHIR problems or DICOM tags</source>
-        <translation>Als Tabelle zeigen: Befunde, HTTP-Header, FHIR-Probleme oder DICOM-Tags</translation>
+        <source>Table</source>
+        <translation>Tabelle</translation>
+    </message>
+    <message>
+        <source>Observations, HTTP headers, FHIR problems or DICOM tags</source>
+        <translation>Befunde, HTTP-Header, FHIR-Probleme oder DICOM-Tags</translation>
     </message>
 </context>
 <context>
@@ -11171,6 +11860,10 @@ Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.
         <source>The destination&apos;s Content was not sent, because this request has no body or sends its parameters as the body. To see them, choose All settings in the menu.</source>
         <translation>Die Einstellung „Inhalt“ des Ziels wurde nicht gesendet, weil diese Anfrage keinen Body hat oder ihre Parameter als Body sendet. Sie stehen im Menü unter „Alle Einstellungen“.</translation>
     </message>
+    <message>
+        <source>same as %1</source>
+        <translation>wie %1</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ContentPreview</name>
@@ -11252,10 +11945,10 @@ Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.
     </message>
 </context>
 <context>
-    <name>millrace::ui::ConversionTexts</name>
+    <name>millrace::ui::ConversionLine</name>
     <message>
-        <source>Remove the conversion</source>
-        <translation>Umwandlung entfernen</translation>
+        <source>Conversion</source>
+        <translation>Umwandlung</translation>
     </message>
     <message>
         <source>Inbound format</source>
@@ -11266,36 +11959,40 @@ Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.
         <translation>Ausgangsformat</translation>
     </message>
     <message>
-        <source>A format is HL7, ISO, ISO date, or a pattern of yyyy, MM, M, dd, d, HH, H, mm and ss.</source>
-        <translation>Ein Format ist HL7, ISO, ISO date oder ein Muster aus yyyy, MM, M, dd, d, HH, H, mm und ss.</translation>
-    </message>
-    <message>
         <source>Value if empty</source>
         <translation>Wert, falls leer</translation>
     </message>
     <message>
-        <source>Replace other codes with</source>
-        <translation>Andere Codes ersetzen durch</translation>
+        <source>If it cannot be converted:</source>
+        <translation>Falls nicht umwandelbar:</translation>
     </message>
     <message>
-        <source>JavaScript, such as value.replace(&apos;,&apos;, &apos;.&apos;) or a call of a code template</source>
-        <translation>JavaScript, etwa value.replace(&apos;,&apos;, &apos;.&apos;) oder der Aufruf einer Codevorlage</translation>
+        <source>Fail the message</source>
+        <translation>Nachricht schlägt fehl</translation>
     </message>
     <message>
-        <source>This is not a JavaScript expression.</source>
-        <translation>Dies ist kein JavaScript-Ausdruck.</translation>
+        <source>Keep it</source>
+        <translation>Beibehalten</translation>
     </message>
     <message>
-        <source>Keep other codes without a warning</source>
-        <translation>Andere Codes ohne Warnung beibehalten</translation>
+        <source>Leave it empty</source>
+        <translation>Leer lassen</translation>
     </message>
     <message>
-        <source>A custom pattern drops the time zone without shifting the time.</source>
-        <translation>Ein eigenes Muster verwirft die Zeitzone, ohne die Uhrzeit umzurechnen.</translation>
+        <source>Use this value</source>
+        <translation>Diesen Wert verwenden</translation>
     </message>
     <message>
-        <source>Whole field, with its components</source>
-        <translation>Ganzes Feld mit Komponenten</translation>
+        <source>Value if it cannot be converted</source>
+        <translation>Wert, falls nicht umwandelbar</translation>
+    </message>
+    <message>
+        <source>%1: an entry of the list, or a pattern such as d MMM yyyy</source>
+        <translation>%1: ein Eintrag der Liste oder ein Muster wie d MMM yyyy</translation>
+    </message>
+    <message>
+        <source>Conversion in JavaScript</source>
+        <translation>Umwandlung in JavaScript</translation>
     </message>
 </context>
 <context>
@@ -12828,6 +13525,10 @@ Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.
         <source>Default (UTF-8)</source>
         <translation>Standard (UTF-8)</translation>
     </message>
+    <message>
+        <source>As declared</source>
+        <translation>Wie angegeben</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::EndpointDialogs</name>
@@ -13558,6 +14259,25 @@ Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.
     </message>
 </context>
 <context>
+    <name>millrace::ui::ExampleTemplate</name>
+    <message>
+        <source>Values of the template</source>
+        <translation>Werte der Vorlage</translation>
+    </message>
+    <message>
+        <source>Check the values that every message should have. The others are emptied.</source>
+        <translation>Die Werte ankreuzen, die jede Nachricht haben soll. Die anderen werden geleert.</translation>
+    </message>
+    <message>
+        <source>Field</source>
+        <translation>Feld</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Wert</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::ExchangeView</name>
     <message>
         <source>Content</source>
@@ -13617,6 +14337,104 @@ Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.
     <message>
         <source>Error</source>
         <translation>Fehler</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::FacetPanel</name>
+    <message>
+        <source>(no value)</source>
+        <translation>(kein Wert)</translation>
+    </message>
+    <message>
+        <source>Show the facets</source>
+        <translation>Facetten anzeigen</translation>
+    </message>
+    <message>
+        <source>+ Add a field</source>
+        <translation>+ Feld hinzufügen</translation>
+    </message>
+    <message>
+        <source>All fields…</source>
+        <translation>Alle Felder…</translation>
+    </message>
+    <message>
+        <source>Show statistics of all fields, and compare them</source>
+        <translation>Statistiken aller Felder anzeigen und vergleichen</translation>
+    </message>
+    <message>
+        <source>Hide the facets</source>
+        <translation>Facetten ausblenden</translation>
+    </message>
+    <message>
+        <source>Field to add</source>
+        <translation>Hinzuzufügendes Feld</translation>
+    </message>
+    <message>
+        <source>Field or its name</source>
+        <translation>Feld oder sein Name</translation>
+    </message>
+    <message>
+        <source>This is not the path of a field. Press Down to choose one.</source>
+        <translation>Das ist kein Pfad eines Felds. Zum Auswählen Pfeil nach unten drücken.</translation>
+    </message>
+    <message>
+        <source>Sent to %1</source>
+        <translation>Gesendet an %1</translation>
+    </message>
+    <message>
+        <source>Remove this field</source>
+        <translation>Dieses Feld entfernen</translation>
+    </message>
+    <message>
+        <source>Outcome</source>
+        <translation>Ergebnis</translation>
+    </message>
+    <message>
+        <source>Destination</source>
+        <translation>Ziel</translation>
+    </message>
+    <message>
+        <source>Any</source>
+        <translation>Alle</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 an %2</translation>
+    </message>
+    <message>
+        <source>Not counted: %1</source>
+        <translation>Nicht gezählt: %1</translation>
+    </message>
+    <message>
+        <source>+ counts only the newest matches</source>
+        <translation>+ zählt nur die neuesten Treffer</translation>
+    </message>
+    <message>
+        <source>Rarer values are not listed</source>
+        <translation>Seltenere Werte sind nicht aufgeführt</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::FacetView</name>
+    <message>
+        <source>not</source>
+        <translation>nicht</translation>
+    </message>
+    <message>
+        <source>Facets</source>
+        <translation>Facetten</translation>
+    </message>
+    <message>
+        <source>Space searches for a value, and Minus excludes it.</source>
+        <translation>Die Leertaste sucht nach einem Wert, Minus schließt ihn aus.</translation>
+    </message>
+    <message>
+        <source>Search for this</source>
+        <translation>Danach suchen</translation>
+    </message>
+    <message>
+        <source>Exclude this</source>
+        <translation>Ausschließen</translation>
     </message>
 </context>
 <context>
@@ -13872,6 +14690,10 @@ Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.
         <source>Missing message type</source>
         <translation>Fehlender Nachrichtentyp</translation>
     </message>
+    <message>
+        <source>Values of %1</source>
+        <translation>Werte von %1</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::FileDifferences</name>
@@ -14103,10 +14925,6 @@ Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.
         <translation>Enthält Passwörter</translation>
     </message>
     <message>
-        <source>The file of this channel would contain its passwords as plain text. Move them to the configuration map, or use the workspace&apos;s version to write them anyway.</source>
-        <translation>Die Datei dieses Kanals enthielte seine Passwörter im Klartext. Verschieben Sie sie in die Konfigurations-Map, oder verwenden Sie die Version des Arbeitsbereichs, um sie trotzdem zu schreiben.</translation>
-    </message>
-    <message>
         <source>No folder is linked</source>
         <translation>Kein Ordner ist verknüpft</translation>
     </message>
@@ -14134,6 +14952,10 @@ Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.
         <source>They leave out the configuration map and passwords, except that files in mirthSync&apos;s format can have passwords as plain text.</source>
         <translation>Sie enthalten weder die Konfigurations-Map noch Passwörter. Nur Dateien im Format von mirthSync können Passwörter im Klartext enthalten.</translation>
     </message>
+    <message>
+        <source>The files would contain new passwords as plain text. Move them to the configuration map, or use the workspace&apos;s version to write them anyway.</source>
+        <translation>Die Dateien enthielten neue Passwörter im Klartext. Diese in die Konfigurations-Map verschieben, oder die Version des Arbeitsbereichs verwenden, um sie trotzdem zu schreiben.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::FilterEdit</name>
@@ -14153,8 +14975,36 @@ Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.
         <translation>Was folgen kann</translation>
     </message>
     <message>
-        <source>patient:…  PID-3=…  after:today  or any text; press Down for keywords</source>
-        <translation>patient:…  PID-3=…  after:today  oder Text; Pfeil nach unten zeigt Schlüsselwörter</translation>
+        <source>Clear (Esc)</source>
+        <translation>Leeren (Esc)</translation>
+    </message>
+    <message>
+        <source>Edit (hidden while Mask is on)</source>
+        <translation>Bearbeiten (verborgen, solange die Maskierung an ist)</translation>
+    </message>
+    <message>
+        <source>Edit…</source>
+        <translation>Bearbeiten…</translation>
+    </message>
+    <message>
+        <source>Split into separate conditions</source>
+        <translation>In einzelne Bedingungen aufteilen</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>Entfernen</translation>
+    </message>
+    <message>
+        <source>Copy the search</source>
+        <translation>Suche kopieren</translation>
+    </message>
+    <message>
+        <source>Type a value, a field or a patient; Down lists fields</source>
+        <translation>Wert, Feld oder Patient eingeben; Pfeil nach unten zeigt Felder</translation>
+    </message>
+    <message>
+        <source>This search cannot be read. Turn Mask off to see why.</source>
+        <translation>Diese Suche lässt sich nicht lesen. Um den Grund zu sehen, die Maskierung ausschalten.</translation>
     </message>
 </context>
 <context>
@@ -15449,14 +16299,6 @@ Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.
     <message>
         <source>Search all channels</source>
         <translation>Alle Kanäle durchsuchen</translation>
-    </message>
-    <message>
-        <source>Search these fields in all stages, not only Raw</source>
-        <translation>Diese Felder in allen Stufen suchen, nicht nur in den Rohdaten</translation>
-    </message>
-    <message>
-        <source>Search for a patient with these words, with or without accents</source>
-        <translation>Mit diesen Wörtern nach einem Patienten suchen, mit oder ohne Akzente</translation>
     </message>
 </context>
 <context>
@@ -16962,10 +17804,6 @@ Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.
         <translation>Sie wurde eingereiht.</translation>
     </message>
     <message>
-        <source>The stored content may predate an edit. Processing again repeats the effects of all scripts.</source>
-        <translation>Der gespeicherte Inhalt kann älter als eine Änderung sein. Erneutes Verarbeiten wiederholt die Wirkungen aller Skripte.</translation>
-    </message>
-    <message>
         <source>%1 reprocessed.</source>
         <translation>%1 neu verarbeitet.</translation>
     </message>
@@ -17008,10 +17846,6 @@ Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.
     <message>
         <source>Resolve a failure or warning with a note, without sending anything</source>
         <translation>Einen Fehlschlag oder eine Warnung mit einer Notiz erledigen, ohne etwas zu senden</translation>
-    </message>
-    <message>
-        <source>This job was started by an earlier version of Millrace. How should it continue?</source>
-        <translation>Diesen Auftrag hat eine frühere Version von Millrace gestartet. Wie soll er fortgesetzt werden?</translation>
     </message>
     <message>
         <source>Put into a queue: %1.</source>
@@ -17072,10 +17906,6 @@ Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.
         <translation>Den Kanal gibt es nicht mehr.</translation>
     </message>
     <message>
-        <source>No messages match: all are hidden by %1.</source>
-        <translation>Keine Nachricht passt: Alle sind durch %1 ausgeblendet.</translation>
-    </message>
-    <message>
         <source>No message is selected.</source>
         <translation>Keine Nachricht ist ausgewählt.</translation>
     </message>
@@ -17124,24 +17954,12 @@ Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.
         <translation>Die Fehler nach Ursache gruppieren</translation>
     </message>
     <message>
-        <source>Fields</source>
-        <translation>Felder</translation>
-    </message>
-    <message>
-        <source>Show statistics of their fields</source>
-        <translation>Statistik ihrer Felder zeigen</translation>
-    </message>
-    <message>
         <source>List of messages</source>
         <translation>Liste der Nachrichten</translation>
     </message>
     <message>
         <source>Errors by cause</source>
         <translation>Fehler nach Ursache</translation>
-    </message>
-    <message>
-        <source>Field statistics</source>
-        <translation>Feldstatistik</translation>
     </message>
     <message>
         <source>View of the messages</source>
@@ -17286,6 +18104,18 @@ XML: //id/@extension</translation>
     <message>
         <source>The messages that this channel receives appear here, from Raw to Response.</source>
         <translation>Hier erscheinen die Nachrichten, die dieser Kanal empfängt, von den Rohdaten bis zur Antwort.</translation>
+    </message>
+    <message>
+        <source>All fields</source>
+        <translation>Alle Felder</translation>
+    </message>
+    <message>
+        <source>Nothing was searched. Correct the search, or press Esc.</source>
+        <translation>Es wurde nicht gesucht. Die Suche korrigieren oder Esc drücken.</translation>
+    </message>
+    <message>
+        <source>No messages match.</source>
+        <translation>Keine Nachricht passt.</translation>
     </message>
 </context>
 <context>
@@ -19003,8 +19833,8 @@ XML: //id/@extension</translation>
         <translation>Gespeicherter Inhalt</translation>
     </message>
     <message>
-        <source>Preview of Process again</source>
-        <translation>Vorschau von „Erneut verarbeiten“</translation>
+        <source>Preview of the new run</source>
+        <translation>Vorschau des neuen Laufs</translation>
     </message>
 </context>
 <context>
@@ -19183,10 +20013,6 @@ XML: //id/@extension</translation>
         </translation>
     </message>
     <message>
-        <source>Valid FHIR R4 (profiles and invariants are not checked)</source>
-        <translation>Gültiges FHIR R4 (Profile und Invarianten werden nicht geprüft)</translation>
-    </message>
-    <message>
         <source>skipped</source>
         <translation>übersprungen</translation>
     </message>
@@ -19297,6 +20123,10 @@ XML: //id/@extension</translation>
     <message>
         <source>The sender would get %1</source>
         <translation>Der Absender bekäme %1</translation>
+    </message>
+    <message>
+        <source>Valid FHIR R4 (profiles and terminology are not checked)</source>
+        <translation>Gültiges FHIR R4 (Profile und Terminologie werden nicht geprüft)</translation>
     </message>
 </context>
 <context>
@@ -19435,10 +20265,6 @@ XML: //id/@extension</translation>
     <message>
         <source>Update the table</source>
         <translation>Tabelle aktualisieren</translation>
-    </message>
-    <message>
-        <source>Choose the item…</source>
-        <translation>Element wählen…</translation>
     </message>
     <message>
         <source>Add JAR files…</source>
@@ -20274,37 +21100,6 @@ XML: //id/@extension</translation>
     </message>
 </context>
 <context>
-    <name>millrace::ui::ReadingRow</name>
-    <message>
-        <source>Searching for: %1.</source>
-        <translation>Gesucht wird: %1.</translation>
-    </message>
-    <message>
-        <source>%1 does not name a field, so this is a search for words.</source>
-        <translation>%1 nennt kein Feld, daher wird nach Wörtern gesucht.</translation>
-    </message>
-    <message>
-        <source>Each word can be anywhere, even inside a longer one. To test a field, name it, as in PV1-3=ICU or OBX-5&lt;132.</source>
-        <translation>Jedes Wort kann überall stehen, auch in einem längeren. Um ein Feld zu prüfen, es nennen, wie in PV1-3=ICU oder OBX-5&lt;132.</translation>
-    </message>
-    <message>
-        <source>Each term can match a different %1.</source>
-        <translation>Jeder Begriff kann auf ein anderes %1 zutreffen.</translation>
-    </message>
-    <message>
-        <source>Or try:</source>
-        <translation>Oder stattdessen:</translation>
-    </message>
-    <message>
-        <source>Nothing was found. Try:</source>
-        <translation>Nichts gefunden. Vorschlag:</translation>
-    </message>
-    <message>
-        <source>This may find more:</source>
-        <translation>Das findet vielleicht mehr:</translation>
-    </message>
-</context>
-<context>
     <name>millrace::ui::RecordedCallsDialog</name>
     <message>
         <source>Recorded calls</source>
@@ -20518,14 +21313,6 @@ XML: //id/@extension</translation>
         <translation>Die Tabelle wurde nicht aktualisiert.</translation>
     </message>
     <message>
-        <source>Each matching item</source>
-        <translation>Jedes passende Element</translation>
-    </message>
-    <message>
-        <source>The first item</source>
-        <translation>Das erste Element</translation>
-    </message>
-    <message>
         <source>Copy the JAR file to %1 on %2.</source>
         <translation>Kopieren Sie die JAR-Datei auf %2 nach %1.</translation>
     </message>
@@ -20564,10 +21351,6 @@ XML: //id/@extension</translation>
     <message>
         <source>The Windows paths are mapped.</source>
         <translation>Die Windows-Pfade sind zugeordnet.</translation>
-    </message>
-    <message>
-        <source>Which segment or item should this row change?</source>
-        <translation>Welches Segment oder Element soll diese Zeile ändern?</translation>
     </message>
     <message>
         <source>Set the expected header</source>
@@ -20852,6 +21635,14 @@ XML: //id/@extension</translation>
         <source>Nothing was sent, because something has changed since this form was filled in. Check it again.</source>
         <translation>Es wurde nichts gesendet, da sich seit dem Ausfüllen dieses Formulars etwas geändert hat. Bitte erneut prüfen.</translation>
     </message>
+    <message>
+        <source>The messages are in several channels. To choose destinations, search one channel.</source>
+        <translation>Die Nachrichten liegen in mehreren Kanälen. Um Ziele zu wählen, nur einen Kanal durchsuchen.</translation>
+    </message>
+    <message>
+        <source>To send it, check “%1” under Include.</source>
+        <translation>Zum Senden „%1“ unter „Einbeziehen“ ankreuzen.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ReprocessGroups</name>
@@ -20986,6 +21777,14 @@ XML: //id/@extension</translation>
     <message>
         <source>Would be sent without the corrections of a later edited copy: %1.</source>
         <translation>Würden ohne die Korrekturen einer späteren bearbeiteten Kopie gesendet: %1.</translation>
+    </message>
+    <message>
+        <source>Compare</source>
+        <translation>Vergleichen</translation>
+    </message>
+    <message>
+        <source>Show the stored and the previewed content side by side</source>
+        <translation>Den gespeicherten Inhalt und die Vorschau nebeneinander anzeigen</translation>
     </message>
 </context>
 <context>
@@ -21414,6 +22213,22 @@ XML: //id/@extension</translation>
         <source>The source connector would change from %1 to %2.</source>
         <translation>Der Quellkonnektor würde von %1 zu %2 wechseln.</translation>
     </message>
+    <message>
+        <source>%1 would become empty</source>
+        <translation>%1 würde leer</translation>
+    </message>
+    <message>
+        <source>%1 would become invalid</source>
+        <translation>%1 würde ungültig</translation>
+    </message>
+    <message>
+        <source>empty</source>
+        <translation>leer</translation>
+    </message>
+    <message>
+        <source>%1 in %2 of %3</source>
+        <translation>%1 bei %2 von %3</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::ReviewPage</name>
@@ -21670,6 +22485,342 @@ XML: //id/@extension</translation>
     </message>
 </context>
 <context>
+    <name>millrace::ui::RowDraftTexts</name>
+    <message>
+        <source>usual: only</source>
+        <translation>üblich: einziger</translation>
+    </message>
+    <message>
+        <source>usual: first</source>
+        <translation>üblich: erster</translation>
+    </message>
+    <message>
+        <source>usual: all</source>
+        <translation>üblich: alle</translation>
+    </message>
+    <message>
+        <source>usual: by OBX-2</source>
+        <translation>üblich: nach OBX-2</translation>
+    </message>
+    <message>
+        <source>Type a field, its name or its value, or drop one.</source>
+        <translation>Ein Feld, seinen Namen oder seinen Wert eingeben, oder eines hierher ziehen.</translation>
+    </message>
+    <message>
+        <source>Type the name of the variable.</source>
+        <translation>Den Namen der Variablen eingeben.</translation>
+    </message>
+    <message>
+        <source>Type an expression, or statements with return.</source>
+        <translation>Einen Ausdruck eingeben, oder Anweisungen mit return.</translation>
+    </message>
+    <message>
+        <source>Type the text. To clear the target, choose Empty.</source>
+        <translation>Den Text eingeben. Um das Ziel zu leeren, „Leer“ wählen.</translation>
+    </message>
+    <message>
+        <source>Choose the inbound and the outbound format.</source>
+        <translation>Das Eingangs- und das Ausgangsformat wählen.</translation>
+    </message>
+    <message>
+        <source>Type, paste or import the codes.</source>
+        <translation>Die Codes eingeben, einfügen oder importieren.</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is listed twice.</source>
+        <translation>„%1“ ist zweimal aufgeführt.</translation>
+    </message>
+    <message>
+        <source>Type JavaScript that uses value.</source>
+        <translation>JavaScript eingeben, das value verwendet.</translation>
+    </message>
+    <message>
+        <source>Type the value.</source>
+        <translation>Den Wert eingeben.</translation>
+    </message>
+    <message>
+        <source>Type JavaScript that is true if the row is to run.</source>
+        <translation>JavaScript eingeben, das true ergibt, wenn die Zeile laufen soll.</translation>
+    </message>
+    <message>
+        <source>Here ^ would be text. To separate components, add a Text part with ^ instead.</source>
+        <translation>Hier wäre ^ Text. Um Komponenten zu trennen, stattdessen einen Teil „Text“ mit ^ hinzufügen.</translation>
+    </message>
+    <message>
+        <source>Type the field or the ${variable} to set, or drop one.</source>
+        <translation>Das zu setzende Feld oder die ${variable} eingeben oder hierher ziehen.</translation>
+    </message>
+    <message>
+        <source>Field</source>
+        <translation>Feld</translation>
+    </message>
+    <message>
+        <source>Text</source>
+        <translation>Text</translation>
+    </message>
+    <message>
+        <source>Join</source>
+        <translation>Verketten</translation>
+    </message>
+    <message>
+        <source>Count</source>
+        <translation>Anzahl</translation>
+    </message>
+    <message>
+        <source>Now</source>
+        <translation>Jetzt</translation>
+    </message>
+    <message>
+        <source>New ID</source>
+        <translation>Neue ID</translation>
+    </message>
+    <message>
+        <source>Message ID</source>
+        <translation>Nachrichten-ID</translation>
+    </message>
+    <message>
+        <source>Variable</source>
+        <translation>Variable</translation>
+    </message>
+    <message>
+        <source>Empty</source>
+        <translation>Leer</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>Entfernen</translation>
+    </message>
+    <message>
+        <source>Remove with notes</source>
+        <translation>Mit Notizen entfernen</translation>
+    </message>
+    <message>
+        <source>JavaScript…</source>
+        <translation>JavaScript…</translation>
+    </message>
+    <message>
+        <source>usual</source>
+        <translation>üblich</translation>
+    </message>
+    <message>
+        <source>Choose a time zone, such as America/Chicago.</source>
+        <translation>Eine Zeitzone wählen, etwa America/Chicago.</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::RowEditTexts</name>
+    <message>
+        <source>Without an outbound template, a loop cannot add segments. Use Add &gt; Insert or replace a segment.</source>
+        <translation>Ohne ausgehende Vorlage kann eine Schleife keine Segmente hinzufügen. Dafür Hinzufügen &gt; „Insert or replace a segment“ verwenden.</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::RowEditor</name>
+    <message>
+        <source>The table was not changed.</source>
+        <translation>Die Tabelle wurde nicht geändert.</translation>
+    </message>
+    <message>
+        <source>Complete the form below, or click Discard.</source>
+        <translation>Das Formular unten vervollständigen oder auf „Verwerfen“ klicken.</translation>
+    </message>
+    <message>
+        <source>The entry in the form was not complete.</source>
+        <translation>Die Eingabe im Formular war unvollständig.</translation>
+    </message>
+    <message>
+        <source>New loop</source>
+        <translation>Neue Schleife</translation>
+    </message>
+    <message>
+        <source>New row</source>
+        <translation>Neue Zeile</translation>
+    </message>
+    <message>
+        <source>Loop %1</source>
+        <translation>Schleife %1</translation>
+    </message>
+    <message>
+        <source>Row %1</source>
+        <translation>Zeile %1</translation>
+    </message>
+    <message>
+        <source>Edit a loop</source>
+        <translation>Schleife bearbeiten</translation>
+    </message>
+    <message>
+        <source>Edit a mapping</source>
+        <translation>Zuordnung bearbeiten</translation>
+    </message>
+    <message>
+        <source>Another row sets this target. Edit that row, or add a condition here.</source>
+        <translation>Eine andere Zeile setzt dieses Ziel. Jene Zeile bearbeiten oder hier eine Bedingung hinzufügen.</translation>
+    </message>
+    <message>
+        <source>The loop is gone.</source>
+        <translation>Die Schleife gibt es nicht mehr.</translation>
+    </message>
+    <message>
+        <source>Map a field</source>
+        <translation>Feld zuordnen</translation>
+    </message>
+    <message>
+        <source>Type the inbound segment or list, or drop one.</source>
+        <translation>Das eingehende Segment oder die eingehende Liste eingeben oder hierher ziehen.</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::RowForm</name>
+    <message>
+        <source>Row</source>
+        <translation>Zeile</translation>
+    </message>
+    <message>
+        <source>Discard</source>
+        <translation>Verwerfen</translation>
+    </message>
+    <message>
+        <source>Set</source>
+        <translation>Setze</translation>
+    </message>
+    <message>
+        <source>every</source>
+        <translation>jedes</translation>
+    </message>
+    <message>
+        <source>Change each segment of this name, and not only one</source>
+        <translation>Jedes Segment dieses Namens ändern, nicht nur eines</translation>
+    </message>
+    <message>
+        <source>Target</source>
+        <translation>Ziel</translation>
+    </message>
+    <message>
+        <source>for each</source>
+        <translation>je</translation>
+    </message>
+    <message>
+        <source>Inbound list</source>
+        <translation>Eingehende Liste</translation>
+    </message>
+    <message>
+        <source>Segment, row or list</source>
+        <translation>Segment, Zeile oder Liste</translation>
+    </message>
+    <message>
+        <source>to</source>
+        <translation>auf</translation>
+    </message>
+    <message>
+        <source>+ part</source>
+        <translation>+ Teil</translation>
+    </message>
+    <message>
+        <source>Between the parts:</source>
+        <translation>Zwischen den Teilen:</translation>
+    </message>
+    <message>
+        <source>Separator</source>
+        <translation>Trennzeichen</translation>
+    </message>
+    <message>
+        <source>nothing</source>
+        <translation>nichts</translation>
+    </message>
+    <message>
+        <source>It is left out beside a part that is empty.</source>
+        <translation>Neben einem leeren Teil entfällt es.</translation>
+    </message>
+    <message>
+        <source>then</source>
+        <translation>dann</translation>
+    </message>
+    <message>
+        <source>Copy it whole, with its parts</source>
+        <translation>Ganz kopieren, mit allen Teilen</translation>
+    </message>
+    <message>
+        <source>zone</source>
+        <translation>Zone</translation>
+    </message>
+    <message>
+        <source>Time zone of the table</source>
+        <translation>Zeitzone der Tabelle</translation>
+    </message>
+    <message>
+        <source>For all rows, if neither a time nor MSH-7 has an offset</source>
+        <translation>Für alle Zeilen, wenn weder eine Zeit noch MSH-7 einen Offset hat</translation>
+    </message>
+    <message>
+        <source>if the message has no offset</source>
+        <translation>wenn die Nachricht keinen Offset hat</translation>
+    </message>
+    <message>
+        <source>only if</source>
+        <translation>nur wenn</translation>
+    </message>
+    <message>
+        <source>JavaScript…</source>
+        <translation>JavaScript…</translation>
+    </message>
+    <message>
+        <source>Add a condition in JavaScript</source>
+        <translation>Bedingung in JavaScript hinzufügen</translation>
+    </message>
+    <message>
+        <source>do</source>
+        <translation>darin</translation>
+    </message>
+    <message>
+        <source>+ Add a row to this loop</source>
+        <translation>+ Zeile in dieser Schleife</translation>
+    </message>
+    <message>
+        <source>One</source>
+        <translation>Ein</translation>
+    </message>
+    <message>
+        <source>Outbound segment or list, if any</source>
+        <translation>Ausgehendes Segment oder Liste, optional</translation>
+    </message>
+    <message>
+        <source>Field, its name, or ${variable}</source>
+        <translation>Feld, sein Name oder ${variable}</translation>
+    </message>
+    <message>
+        <source>Remove this part</source>
+        <translation>Diesen Teil entfernen</translation>
+    </message>
+    <message>
+        <source>+ conversion</source>
+        <translation>+ Umwandlung</translation>
+    </message>
+    <message>
+        <source>+ then</source>
+        <translation>+ dann</translation>
+    </message>
+    <message>
+        <source>Remove this conversion</source>
+        <translation>Diese Umwandlung entfernen</translation>
+    </message>
+    <message>
+        <source>+ condition</source>
+        <translation>+ Bedingung</translation>
+    </message>
+    <message>
+        <source>+ and</source>
+        <translation>+ und</translation>
+    </message>
+    <message>
+        <source>Remove this condition</source>
+        <translation>Diese Bedingung entfernen</translation>
+    </message>
+    <message>
+        <source>Not applied yet</source>
+        <translation>Noch nicht übernommen</translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::RowResults</name>
     <message numerus="yes">
         <source>%n segments</source>
@@ -21716,6 +22867,10 @@ XML: //id/@extension</translation>
     <message>
         <source>An earlier row has overwritten %1. To swap two fields, first put one into a variable.</source>
         <translation>Eine frühere Zeile hat %1 überschrieben. Um zwei Felder zu tauschen, zuerst eines in einer Variablen ablegen.</translation>
+    </message>
+    <message>
+        <source>%1 (zone %2)</source>
+        <translation>%1 (Zone %2)</translation>
     </message>
 </context>
 <context>
@@ -21804,14 +22959,6 @@ XML: //id/@extension</translation>
         <translation>je</translation>
     </message>
     <message>
-        <source>Expression</source>
-        <translation>Ausdruck</translation>
-    </message>
-    <message>
-        <source>Type = before a JavaScript expression.</source>
-        <translation>Vor einem JavaScript-Ausdruck = eingeben.</translation>
-    </message>
-    <message>
         <source>To set a variable, type ${name}. The fields of another data type need an outbound template.</source>
         <translation>Um eine Variable zu setzen, geben Sie ${name} ein. Die Felder eines anderen Datentyps brauchen eine ausgehende Vorlage.</translation>
     </message>
@@ -21870,6 +23017,33 @@ XML: //id/@extension</translation>
     <message>
         <source>Remove with notes</source>
         <translation>Mit Notizen entfernen</translation>
+    </message>
+    <message>
+        <source>New ID</source>
+        <translation>Neue ID</translation>
+    </message>
+    <message numerus="yes">
+        <source>JavaScript, %n lines</source>
+        <translation>
+            <numerusform>JavaScript, %n Zeile</numerusform>
+            <numerusform>JavaScript, %n Zeilen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Type = before a JavaScript expression. Conversions are in the form, and a text needs quotation marks.</source>
+        <translation>Vor einem JavaScript-Ausdruck = eingeben. Umwandlungen stehen im Formular, und ein Text braucht Anführungszeichen.</translation>
+    </message>
+    <message>
+        <source>Type Current time, New ID, &quot;&quot; to clear the target, or &quot;%1&quot; in quotation marks for that text.</source>
+        <translation>Aktuelle Zeit oder Neue ID eingeben, &quot;&quot; zum Leeren des Ziels, oder &quot;%1&quot; in Anführungszeichen für diesen Text.</translation>
+    </message>
+    <message>
+        <source>JavaScript</source>
+        <translation>JavaScript</translation>
+    </message>
+    <message>
+        <source>The sample has no field %1. To read it anyway, type msg.%1.</source>
+        <translation>Das Beispiel hat kein Feld %1. Um es trotzdem zu lesen, msg.%1 eingeben.</translation>
     </message>
 </context>
 <context>
@@ -21956,10 +23130,6 @@ XML: //id/@extension</translation>
     <message>
         <source>Choose a sample</source>
         <translation>Beispiel wählen</translation>
-    </message>
-    <message>
-        <source>Variation</source>
-        <translation>Variante</translation>
     </message>
     <message>
         <source>Test</source>
@@ -22065,10 +23235,6 @@ XML: //id/@extension</translation>
         <translation>Aus gespeicherten Nachrichten</translation>
     </message>
     <message>
-        <source>Try variations</source>
-        <translation>Varianten ausprobieren</translation>
-    </message>
-    <message>
         <source>The inbound template of the source</source>
         <translation>Die eingehende Vorlage der Quelle</translation>
     </message>
@@ -22083,14 +23249,6 @@ XML: //id/@extension</translation>
     <message>
         <source>Remove from the samples (Del)</source>
         <translation>Aus den Beispielen entfernen (Entf)</translation>
-    </message>
-    <message>
-        <source>%1 of %2 tried…</source>
-        <translation>%1 von %2 ausprobiert…</translation>
-    </message>
-    <message>
-        <source>Variations of %1</source>
-        <translation>Varianten von %1</translation>
     </message>
     <message>
         <source>Add files to the samples</source>
@@ -22110,10 +23268,6 @@ XML: //id/@extension</translation>
     <message>
         <source>Choose about 20 of the last 1,000 messages that differ in structure or destination</source>
         <translation>Etwa 20 der letzten 1.000 Nachrichten wählen, die sich in Aufbau oder Ziel unterscheiden</translation>
-    </message>
-    <message>
-        <source>Run variations of the shown HL7 v2 message, such as with missing, empty or repeated fields</source>
-        <translation>Varianten der angezeigten HL7-v2-Nachricht ausführen, etwa mit fehlenden, leeren oder wiederholten Feldern</translation>
     </message>
 </context>
 <context>
@@ -22406,10 +23560,6 @@ XML: //id/@extension</translation>
 </context>
 <context>
     <name>millrace::ui::SampleSet</name>
-    <message>
-        <source>Variations need an HL7 v2 message for the source as the sample.</source>
-        <translation>Varianten brauchen als Beispiel eine HL7-v2-Nachricht für die Quelle.</translation>
-    </message>
     <message>
         <source>Text %1</source>
         <translation>Text %1</translation>
@@ -23209,6 +24359,14 @@ XML: //id/@extension</translation>
         <source>messages without a recognized patient</source>
         <translation>Nachrichten ohne erkannten Patienten</translation>
     </message>
+    <message>
+        <source>%1, and %2 resent copy</source>
+        <translation>%1, dazu %2 erneut gesendete Kopie</translation>
+    </message>
+    <message>
+        <source>%1, and %2 resent copies</source>
+        <translation>%1, dazu %2 erneut gesendete Kopien</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::SearchedFields</name>
@@ -23493,6 +24651,22 @@ XML: //id/@extension</translation>
         <source>Some of the messages may have arrived.</source>
         <translation>Einige der Nachrichten können angekommen sein.</translation>
     </message>
+    <message>
+        <source>It is larger than %1 MB. Use the command line.</source>
+        <translation>Sie ist größer als %1 MB. Die Kommandozeile verwenden.</translation>
+    </message>
+    <message>
+        <source>It is not text in UTF-8. Use the command line.</source>
+        <translation>Sie ist kein Text in UTF-8. Die Kommandozeile verwenden.</translation>
+    </message>
+    <message>
+        <source>Drop one file at a time.</source>
+        <translation>Jeweils nur eine Datei ablegen.</translation>
+    </message>
+    <message>
+        <source>The file was not loaded. %1</source>
+        <translation>Die Datei wurde nicht geladen. %1</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::SentPreview</name>
@@ -23726,10 +24900,6 @@ XML: //id/@extension</translation>
         <translation>Fehler</translation>
     </message>
     <message>
-        <source>Queued</source>
-        <translation>Wartend</translation>
-    </message>
-    <message>
         <source>Pulled</source>
         <translation>Geholt</translation>
     </message>
@@ -23772,6 +24942,10 @@ XML: //id/@extension</translation>
     <message>
         <source>Review</source>
         <translation>Prüfung</translation>
+    </message>
+    <message>
+        <source>Waiting</source>
+        <translation>Wartend</translation>
     </message>
 </context>
 <context>
@@ -24579,14 +25753,6 @@ XML: //id/@extension</translation>
         <translation>Die Einstellungen wurden anderswo geändert.</translation>
     </message>
     <message>
-        <source>Treat message warnings as errors</source>
-        <translation>Nachrichtenwarnungen als Fehler behandeln</translation>
-    </message>
-    <message>
-        <source>A message that is empty, or has replaced characters or unset variables, is not sent. Applies from the next deployment.</source>
-        <translation>Eine Nachricht, die leer ist oder ersetzte Zeichen oder nicht gesetzte Variablen enthält, wird nicht gesendet. Gilt ab der nächsten Bereitstellung.</translation>
-    </message>
-    <message>
         <source>Incoming memory limit</source>
         <translation>Speicherlimit für eingehende Nachrichten</translation>
     </message>
@@ -24646,6 +25812,14 @@ XML: //id/@extension</translation>
         <source>The Data Pruner&apos;s settings cannot be read.</source>
         <translation>Die Einstellungen des Data Pruner lassen sich nicht lesen.</translation>
     </message>
+    <message>
+        <source>Message size limit</source>
+        <translation>Maximale Nachrichtengröße</translation>
+    </message>
+    <message>
+        <source>A larger message is not processed. Streamed attachments do not count, and a batch counts by its messages.</source>
+        <translation>Eine größere Nachricht wird nicht verarbeitet. Gestreamte Anhänge zählen nicht, und bei einem Batch zählt jede Nachricht für sich.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::SeveralPeopleLabel</name>
@@ -24695,6 +25869,81 @@ XML: //id/@extension</translation>
     <message>
         <source>Reference</source>
         <translation>Referenz</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::SourceLine</name>
+    <message>
+        <source>Kind of source</source>
+        <translation>Art der Quelle</translation>
+    </message>
+    <message>
+        <source>Inbound field</source>
+        <translation>Eingehendes Feld</translation>
+    </message>
+    <message>
+        <source>Text</source>
+        <translation>Text</translation>
+    </message>
+    <message>
+        <source>If there are several values</source>
+        <translation>Bei mehreren Werten</translation>
+    </message>
+    <message>
+        <source>+ where</source>
+        <translation>+ wobei</translation>
+    </message>
+    <message>
+        <source>^ separates components</source>
+        <translation>^ trennt Komponenten</translation>
+    </message>
+    <message>
+        <source>It is normal that none matches</source>
+        <translation>Kein Treffer ist normal</translation>
+    </message>
+    <message>
+        <source>Field, name or value</source>
+        <translation>Feld, Name oder Wert</translation>
+    </message>
+    <message>
+        <source>only</source>
+        <translation>einziger</translation>
+    </message>
+    <message>
+        <source>first</source>
+        <translation>erster</translation>
+    </message>
+    <message>
+        <source>all</source>
+        <translation>alle</translation>
+    </message>
+    <message>
+        <source>If the field has several values: &quot;only&quot; fails the message unless they are the same, &quot;first&quot; takes the first, and &quot;all&quot; keeps them.</source>
+        <translation>Wenn das Feld mehrere Werte hat: „einziger“ lässt die Nachricht fehlschlagen, wenn sie nicht gleich sind, „erster“ nimmt den ersten, und „alle“ behält sie.</translation>
+    </message>
+    <message>
+        <source>Take the segment or repetition in which another field has a value</source>
+        <translation>Das Segment oder die Wiederholung nehmen, worin ein anderes Feld einen bestimmten Wert hat</translation>
+    </message>
+    <message>
+        <source>Name of the variable</source>
+        <translation>Name der Variablen</translation>
+    </message>
+    <message>
+        <source>usual</source>
+        <translation>üblich</translation>
+    </message>
+    <message>
+        <source>Source in JavaScript</source>
+        <translation>Quelle in JavaScript</translation>
+    </message>
+    <message>
+        <source>where</source>
+        <translation>wobei</translation>
+    </message>
+    <message>
+        <source>Remove &quot;where&quot;</source>
+        <translation>„wobei“ entfernen</translation>
     </message>
 </context>
 <context>
@@ -25065,6 +26314,10 @@ XML: //id/@extension</translation>
         <source>field = value, value</source>
         <translation>Feld = Wert, Wert</translation>
     </message>
+    <message>
+        <source>+ Add a row</source>
+        <translation>+ Zeile hinzufügen</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::StepForm</name>
@@ -25085,10 +26338,6 @@ XML: //id/@extension</translation>
         <translation>Skript bearbeiten</translation>
     </message>
     <message>
-        <source>Put in quotes</source>
-        <translation>In Anführungszeichen setzen</translation>
-    </message>
-    <message>
         <source>%1 contains an undefined name. Literal text needs quotes.</source>
         <translation>%1 enthält einen undefinierten Namen. Text braucht Anführungszeichen.</translation>
     </message>
@@ -25101,16 +26350,20 @@ XML: //id/@extension</translation>
         <translation>Die gespeicherten Rohdaten nach dieser Bedingung durchsuchen, ohne Groß-/Kleinschreibung zu beachten</translation>
     </message>
     <message>
-        <source>Test the same %1?</source>
-        <translation>Dasselbe %1 prüfen?</translation>
-    </message>
-    <message>
         <source>This step type requires an unavailable plugin. The step is preserved, but the channel cannot be deployed while it is enabled.</source>
         <translation>Dieser Schritttyp braucht ein Plugin, das nicht verfügbar ist. Der Schritt bleibt erhalten, aber solange er aktiviert ist, lässt sich der Kanal nicht bereitstellen.</translation>
     </message>
     <message>
         <source>%1 is one component, so it never contains ^ or ~. Test the whole field instead.</source>
         <translation>%1 ist eine einzelne Komponente und enthält daher nie ^ oder ~. Stattdessen das ganze Feld prüfen.</translation>
+    </message>
+    <message>
+        <source>Change to JavaScript</source>
+        <translation>In JavaScript umwandeln</translation>
+    </message>
+    <message>
+        <source>Same %1?</source>
+        <translation>Im selben %1?</translation>
     </message>
 </context>
 <context>
@@ -25392,10 +26645,6 @@ XML: //id/@extension</translation>
         <translation>Quelle oder Wert, &quot;&quot; zum Leeren, oder Entfernen</translation>
     </message>
     <message>
-        <source>Put in quotes</source>
-        <translation>In Anführungszeichen setzen</translation>
-    </message>
-    <message>
         <source>For each %1</source>
         <translation>Für jedes %1</translation>
     </message>
@@ -25408,18 +26657,6 @@ XML: //id/@extension</translation>
         <translation>Keine Schritte: Eine Umwandlung in oder aus JSON braucht Schritte.</translation>
     </message>
     <message>
-        <source>Other step types</source>
-        <translation>Weitere Schritttypen</translation>
-    </message>
-    <message>
-        <source>Set a field</source>
-        <translation>Feld setzen</translation>
-    </message>
-    <message>
-        <source>Loop over segments or items</source>
-        <translation>Schleife über Segmente oder Elemente</translation>
-    </message>
-    <message>
         <source>This edit converts the Mapper or Message Builder step into a row of the mapping table. Apply it?</source>
         <translation>Diese Änderung macht aus dem Mapper- oder Message-Builder-Schritt eine Zeile der Zuordnungstabelle. Übernehmen?</translation>
     </message>
@@ -25430,6 +26667,30 @@ XML: //id/@extension</translation>
     <message>
         <source>Applies to the selected steps or rules</source>
         <translation>Gilt für die ausgewählten Schritte oder Regeln</translation>
+    </message>
+    <message>
+        <source>Used by a destination, but not set:</source>
+        <translation>Von einem Ziel verwendet, aber nicht gesetzt:</translation>
+    </message>
+    <message>
+        <source>This table was written by an earlier version.</source>
+        <translation>Diese Tabelle stammt aus einer früheren Version.</translation>
+    </message>
+    <message>
+        <source>It runs as it was saved. Update it to edit its rows.</source>
+        <translation>Sie läuft so, wie sie gespeichert wurde. Zum Bearbeiten der Zeilen muss sie aktualisiert werden.</translation>
+    </message>
+    <message>
+        <source>Update</source>
+        <translation>Aktualisieren</translation>
+    </message>
+    <message>
+        <source>Update the table</source>
+        <translation>Tabelle aktualisieren</translation>
+    </message>
+    <message>
+        <source>Use the form</source>
+        <translation>Formular verwenden</translation>
     </message>
 </context>
 <context>
@@ -25465,6 +26726,32 @@ XML: //id/@extension</translation>
     <message>
         <source>The script cannot be generated: %1.</source>
         <translation>Das Skript lässt sich nicht erzeugen: %1.</translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::StepWithCases</name>
+    <message>
+        <source>Show the cases</source>
+        <translation>Fälle anzeigen</translation>
+    </message>
+    <message>
+        <source>What this step does with other values</source>
+        <translation>Was dieser Schritt mit anderen Werten tut</translation>
+    </message>
+    <message>
+        <source>Hide cases</source>
+        <translation>Fälle ausblenden</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n case(s) would fail</source>
+        <translation>
+            <numerusform>%n Fall würde fehlschlagen</numerusform>
+            <numerusform>%n Fälle würden fehlschlagen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Cases</source>
+        <translation>Fälle</translation>
     </message>
 </context>
 <context>
@@ -25587,6 +26874,54 @@ XML: //id/@extension</translation>
     <message>
         <source>Key for restoring:</source>
         <translation>Schlüssel zum Wiederherstellen:</translation>
+    </message>
+    <message>
+        <source>Key in backups</source>
+        <translation>Schlüssel in Sicherungen</translation>
+    </message>
+    <message>
+        <source>Not chosen yet</source>
+        <translation>Noch nicht gewählt</translation>
+    </message>
+    <message>
+        <source>Left out</source>
+        <translation>Ausgelassen</translation>
+    </message>
+    <message>
+        <source>Included</source>
+        <translation>Enthalten</translation>
+    </message>
+    <message>
+        <source>Key in backups:</source>
+        <translation>Schlüssel in Sicherungen:</translation>
+    </message>
+    <message>
+        <source>The choice was not saved.</source>
+        <translation>Die Auswahl wurde nicht gespeichert.</translation>
+    </message>
+    <message>
+        <source>Should backups include the key?</source>
+        <translation>Sollen Sicherungen den Schlüssel enthalten?</translation>
+    </message>
+    <message>
+        <source>With the key, a backup can be restored anywhere, and whoever has it can read all patient data and passwords.
+
+Without the key, it cannot be restored unless you export the key and keep that in another safe place.
+
+You can change this later, under Key in backups.</source>
+        <translation>Mit dem Schlüssel lässt sich eine Sicherung überall wiederherstellen, und wer sie hat, kann alle Patientendaten und Passwörter lesen.
+
+Ohne den Schlüssel lässt sie sich nur wiederherstellen, wenn der Schlüssel exportiert und an einem anderen sicheren Ort aufbewahrt wird.
+
+Das lässt sich später unter „Schlüssel in Sicherungen“ ändern.</translation>
+    </message>
+    <message>
+        <source>Leave the key out</source>
+        <translation>Schlüssel auslassen</translation>
+    </message>
+    <message>
+        <source>Include the key</source>
+        <translation>Schlüssel einbeziehen</translation>
     </message>
 </context>
 <context>
@@ -25942,6 +27277,14 @@ XML: //id/@extension</translation>
         <source>Messages measured: %1</source>
         <translation>Gemessene Nachrichten: %1</translation>
     </message>
+    <message>
+        <source>The storage mode was not changed.</source>
+        <translation>Der Speichermodus wurde nicht geändert.</translation>
+    </message>
+    <message>
+        <source>The source streams its files as attachments, which this mode does not store.</source>
+        <translation>Die Quelle streamt ihre Dateien als Anhänge, die dieser Modus nicht speichert.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::StoredMessageCheck</name>
@@ -26208,14 +27551,6 @@ XML: //id/@extension</translation>
         <translation>Schleife bearbeiten</translation>
     </message>
     <message>
-        <source>Change a conversion</source>
-        <translation>Umwandlung ändern</translation>
-    </message>
-    <message>
-        <source>The row was changed elsewhere.</source>
-        <translation>Die Zeile wurde an anderer Stelle geändert.</translation>
-    </message>
-    <message>
         <source>This row has a source. Replace it, or join the two?</source>
         <translation>Diese Zeile hat eine Quelle. Ersetzen oder beide verbinden?</translation>
     </message>
@@ -26252,10 +27587,6 @@ XML: //id/@extension</translation>
         <translation>Nur wenn…</translation>
     </message>
     <message>
-        <source>Change a condition</source>
-        <translation>Bedingung ändern</translation>
-    </message>
-    <message>
         <source>There is no inbound field %1. What do you mean?</source>
         <translation>Es gibt kein eingehendes Feld %1. Was ist gemeint?</translation>
     </message>
@@ -26276,10 +27607,6 @@ XML: //id/@extension</translation>
         <translation>%1 mit seinen NTE-Segmenten</translation>
     </message>
     <message>
-        <source>This can repeat. Which one do you mean?</source>
-        <translation>Dies kann sich wiederholen. Welches ist gemeint?</translation>
-    </message>
-    <message>
         <source>The outbound field has parts. Choose one of them.</source>
         <translation>Das ausgehende Feld hat Teile. Einen davon wählen.</translation>
     </message>
@@ -26287,12 +27614,20 @@ XML: //id/@extension</translation>
         <source>The inbound field has parts. Choose one of them.</source>
         <translation>Das eingehende Feld hat Teile. Einen davon wählen.</translation>
     </message>
+    <message>
+        <source>Instead: %1</source>
+        <translation>Stattdessen: %1</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::TableEdits</name>
     <message>
         <source>This row reads the current item of a loop. Put it into a loop that is nested as deeply as the original one, and then drag it here.</source>
         <translation>Diese Zeile liest das aktuelle Element einer Schleife. Sie in eine Schleife einfügen, die so tief verschachtelt ist wie die ursprüngliche, und dann hierher ziehen.</translation>
+    </message>
+    <message>
+        <source>Update the table before you change it.</source>
+        <translation>Die Tabelle vor dem Ändern aktualisieren.</translation>
     </message>
 </context>
 <context>
@@ -26523,6 +27858,26 @@ Mit Tags lassen sich Kanäle kennzeichnen und filtern.</translation>
         <source>%1 cannot be read.</source>
         <translation>%1 lässt sich nicht lesen.</translation>
     </message>
+    <message>
+        <source>Update the table before you change it.</source>
+        <translation>Die Tabelle vor dem Ändern aktualisieren.</translation>
+    </message>
+    <message>
+        <source>Use a stored message as the template?</source>
+        <translation>Gespeicherte Nachricht als Vorlage verwenden?</translation>
+    </message>
+    <message>
+        <source>The template is saved with the channel, so exports and git get its patient data.</source>
+        <translation>Die Vorlage wird mit dem Kanal gespeichert, ihre Patientendaten gelangen also in Exporte und in git.</translation>
+    </message>
+    <message>
+        <source>Use it as it is</source>
+        <translation>Unverändert verwenden</translation>
+    </message>
+    <message>
+        <source>De-identify it</source>
+        <translation>Anonymisieren</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::TestDialog</name>
@@ -26697,6 +28052,30 @@ Mit Tags lassen sich Kanäle kennzeichnen und filtern.</translation>
     <message>
         <source>That of this computer, or one such as Europe/Berlin</source>
         <translation>Die dieses Rechners, oder eine wie Europe/Berlin</translation>
+    </message>
+    <message>
+        <source>This stored message was not de-identified.</source>
+        <translation>Diese gespeicherte Nachricht wurde nicht anonymisiert.</translation>
+    </message>
+    <message>
+        <source>The replies to the recorded calls were not de-identified.</source>
+        <translation>Die Antworten auf die aufgezeichneten Aufrufe wurden nicht anonymisiert.</translation>
+    </message>
+    <message>
+        <source>The free text in %1 was not de-identified.</source>
+        <translation>Der Freitext in %1 wurde nicht anonymisiert.</translation>
+    </message>
+    <message>
+        <source>Save with patient data?</source>
+        <translation>Mit Patientendaten speichern?</translation>
+    </message>
+    <message>
+        <source>A test is kept until you delete it, and can end up in git. Cancel to read and correct it.</source>
+        <translation>Ein Test bleibt erhalten, bis er gelöscht wird, und kann in git gelangen. Abbrechen, um ihn zu lesen und zu korrigieren.</translation>
+    </message>
+    <message>
+        <source>Save as it is</source>
+        <translation>Unverändert speichern</translation>
     </message>
 </context>
 <context>
@@ -27318,6 +28697,18 @@ Mit Tags lassen sich Kanäle kennzeichnen und filtern.</translation>
         <source>They appear when a channel sends or receives an AS4 message. A message from an unknown partner appears only in the log.</source>
         <translation>Sie erscheinen, wenn ein Kanal eine AS4-Nachricht sendet oder empfängt. Die Nachricht eines unbekannten Partners erscheint nur im Protokoll.</translation>
     </message>
+    <message>
+        <source>Messages, receipts and pull requests retried: %1</source>
+        <translation>Wiederholte Nachrichten, Quittungen und Pull-Anfragen: %1</translation>
+    </message>
+    <message>
+        <source>There is nothing to retry.</source>
+        <translation>Es gibt nichts zu wiederholen.</translation>
+    </message>
+    <message>
+        <source>If a transfer waits for its receipt, the partner has to send it.</source>
+        <translation>Wartet eine Übertragung auf ihre Quittung, muss der Partner diese senden.</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::TreePage</name>
@@ -27580,49 +28971,6 @@ Mit Tags lassen sich Kanäle kennzeichnen und filtern.</translation>
     <message>
         <source>Show</source>
         <translation>Anzeigen</translation>
-    </message>
-</context>
-<context>
-    <name>millrace::ui::ValueChoices</name>
-    <message>
-        <source>Take the one where</source>
-        <translation>Eintrag wählen, dessen Feld</translation>
-    </message>
-    <message>
-        <source>If %1 has several values:</source>
-        <translation>Wenn %1 mehrere Werte hat:</translation>
-    </message>
-    <message>
-        <source>Take the first</source>
-        <translation>Den ersten nehmen</translation>
-    </message>
-    <message>
-        <source>Take all</source>
-        <translation>Alle nehmen</translation>
-    </message>
-    <message>
-        <source>Take the one where…</source>
-        <translation>Nach Bedingung wählen…</translation>
-    </message>
-    <message>
-        <source>Read only %1</source>
-        <translation>Nur %1 lesen</translation>
-    </message>
-    <message>
-        <source>Warn if the field has values, but none matches</source>
-        <translation>Warnen, wenn das Feld Werte hat, aber keiner passt</translation>
-    </message>
-    <message>
-        <source>Condition</source>
-        <translation>Bedingung</translation>
-    </message>
-    <message>
-        <source>Values</source>
-        <translation>Werte</translation>
-    </message>
-    <message>
-        <source>Warn unless the target can hold them all</source>
-        <translation>Warnen, wenn das Ziel nicht alle aufnehmen kann</translation>
     </message>
 </context>
 <context>

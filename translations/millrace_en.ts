@@ -39,6 +39,16 @@
     </message>
 </context>
 <context>
+    <name>millrace::ui::CasesPane</name>
+    <message numerus="yes">
+        <source>%n case(s) would fail</source>
+        <translation>
+            <numerusform>%n case would fail</numerusform>
+            <numerusform>%n cases would fail</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>millrace::ui::ChannelCommands</name>
     <message numerus="yes">
         <source>The action failed for %n channels.</source>
@@ -289,6 +299,13 @@
             <numerusform>Table, %n codes</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>JavaScript, %n lines</source>
+        <translation>
+            <numerusform>JavaScript, %n line</numerusform>
+            <numerusform>JavaScript, %n lines</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::SampleEntry</name>
@@ -379,32 +396,22 @@
     </message>
 </context>
 <context>
-    <name>millrace::ui::TagsDialog</name>
-    <message numerus="yes">
-        <source>On %n channels</source>
-        <translation>
-            <numerusform>On %n channel</numerusform>
-            <numerusform>On %n channels</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>millrace::ui::CasesPane</name>
-    <message numerus="yes">
-        <source>%n case(s) would fail</source>
-        <translation>
-            <numerusform>%n case would fail</numerusform>
-            <numerusform>%n cases would fail</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>millrace::ui::StepWithCases</name>
     <message numerus="yes">
         <source>%n case(s) would fail</source>
         <translation>
             <numerusform>%n case would fail</numerusform>
             <numerusform>%n cases would fail</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>millrace::ui::TagsDialog</name>
+    <message numerus="yes">
+        <source>On %n channels</source>
+        <translation>
+            <numerusform>On %n channel</numerusform>
+            <numerusform>On %n channels</numerusform>
         </translation>
     </message>
 </context>
