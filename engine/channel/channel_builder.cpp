@@ -446,6 +446,7 @@ private:
                           connector ? std::nullopt : std::optional(connector.error()),
                           CodeContext::DestinationDispatcher);
         components.bareVariables = bareVariablesOf(config, m_compiled.config, m_services);
+        components.wording = m_compiled.wording;
         if (!connector || !components.filterTransformer || !components.responseTransformer)
             return {};
         components.connector = std::move(*connector);

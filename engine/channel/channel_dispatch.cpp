@@ -18,6 +18,7 @@
 #include "engine/channel/response_selector.h"
 #include "engine/channel/spi/size_limit.h"
 #include "engine/channel/warnings/incomplete_input.h"
+#include "engine/model/message/run_record.h"
 
 #include <QDateTime>
 #include <QScopeGuard>
@@ -99,8 +100,12 @@ bool keepAsFailure(const CompiledChannel &compiled, RawMessage input, const Erro
         return false;
     input.error = u"The source has read this input, but the channel has not processed it: "_s
         + refusal.message;
-    if (compiled.batching)
+    if (compiled.batching && !input.isWhole)
         markAsUnsplit(input);
+    if (input.destinationIds) // Otherwise a repair would send it to all destinations.
+        input.sourceMap.insert(
+            MapKey::destinationSet,
+            connectorList(enabledDestinationIds(compiled, input.destinationIds)));
     const Result<ConnectorMessage> failed = storeFailedInput(compiled, input);
     if (failed)
         publishError(compiled, *failed, ErrorEventType::SourceConnector, input.error);

@@ -37,7 +37,7 @@ Result<void> reattachInSetting(PropertyTree &setting, Reattacher::Dicom dicom,
 Destination::Destination(const ConnectorConfig &config, const ConnectorType &type,
                          Components components)
     : m_config(config), m_settings(DestinationSettings::from(config.properties)),
-      m_properties(config.properties, type, components.bareVariables),
+      m_properties(config.properties, type, components.bareVariables, components.wording),
       m_streamedKey(type.streamedKey), m_keepsAttachmentsApart(type.keepsAttachmentsApart),
       m_passesKeptBytes(
           type.summaryKind == PropertyKind::Channel

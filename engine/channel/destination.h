@@ -35,6 +35,7 @@ public:
         QString threadName; ///< Names the thread during a send.
         std::shared_ptr<DestinationQueue> queue; ///< Null if queueing is off.
         QByteArrayList bareVariables; ///< See bareVariablesOf().
+        ChannelWording wording;
     };
     Destination(const ConnectorConfig &config, const ConnectorType &type, Components components);
 

@@ -334,9 +334,12 @@ Result<OutgoingContent> DestinationProcessor::buildContent()
     for (const Diagnostic &warning : std::as_const(warnings))
         m_message.addWarning(warning);
     if (m_processing.storage.storeSent && outgoing.hasVariableServer()) {
-        editRun(m_message).credentialsDigest = m_compiled.inputs.digestOf(
-            outgoing.credentialsIn(**properties));
+        editRun(m_message).credentialsDigest.replace(
+            0, ChannelInputs::digestBytes,
+            m_compiled.inputs.digestOf(outgoing.credentialsIn(**properties)));
     }
+    if (m_settings.queueEnabled)
+        RETURN_IF_ERROR(guardConfiguredCredentials(m_compiled, outgoing, **properties, m_message));
 
     const auto toSent = [&outgoing, rendered = *properties] {
         return Content{outgoing.toSent(*rendered), {}};
@@ -397,6 +400,8 @@ Result<OutgoingContent> DestinationProcessor::restoreContent(const QByteArray &s
     ASSIGN_OR_RETURN(PropertyTree properties,
                      m_destination.properties().fromSent(sent, {&m_message, sharedMaps(m_compiled)},
                                                          unsetCredentials));
+    RETURN_IF_ERROR(
+        guardConfiguredCredentials(m_compiled, m_destination.properties(), properties, m_message));
     return OutgoingContent{std::make_shared<const PropertyTree>(std::move(properties)),
                            unsetCredentials};
 }

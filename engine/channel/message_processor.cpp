@@ -21,8 +21,10 @@
 #include "engine/channel/scripts/script_contexts.h"
 #include "engine/channel/spi/decoded_text.h"
 #include "engine/channel/spi/size_limit.h"
+#include "engine/channel/warnings/known_damage.h"
 #include "engine/channel/warnings/message_warnings.h"
 #include "engine/channel/warnings/recorded_failure.h"
+#include "engine/channel/warnings/send_checks.h"
 #include "engine/model/diagnostics/diagnostic_table.h"
 #include "engine/model/message/run_record.h"
 #include "engine/text/base64.h"
@@ -338,6 +340,7 @@ void MessageProcessor::storeReceived(PendingCommits::Sync sync, const WhenStored
 // Step 4 without a source queue: the receiving thread continues at once.
 Result<void> MessageProcessor::run()
 {
+    m_isSenderWaiting = !m_reprocessing;
     storeReceived(PendingCommits::Sync::Deferred);
     RETURN_IF_ERROR(processStored());
     if (m_finished)
@@ -447,6 +450,7 @@ void MessageProcessor::runSourceStage()
         m_compiled.budget, m_source.raw->data.size(), m_processing.stop, [this] {
             const Diagnostics knownWarnings = m_source.warnings;
             const Value set = m_source.sourceMap.value(MapKey::destinationSet);
+            noteRoutedWords(m_source);
             if (!runPreprocessor())
                 return;
             if (m_source.processedRaw)
@@ -551,6 +555,7 @@ void MessageProcessor::recordSourceDamage()
         return each.variant.isEmpty()
             && (each.is("invalid-bytes"_code) || each.is("undeclared-utf8"_code));
     });
+    damage.removeIf(isRoutedWord); // Each destination looks for it in its output.
     if (!damage.isEmpty())
         editRun(m_source).sourceDamage = std::move(damage);
 }
@@ -764,7 +769,9 @@ void MessageProcessor::markProcessed(WriteBatch &batch, const ConnectorMessage &
     merge(m_source.responseMap, merged.responseMap);
     m_source.run = merged.run;
 
-    storeNewWarnings(batch, std::exchange(m_source.warnings, merged.warnings));
+    const Diagnostics known = std::exchange(m_source.warnings, merged.warnings);
+    judgeReply(merged);
+    storeNewWarnings(batch, known);
     if (merged.doubt != m_source.doubt || merged.routes != m_source.routes)
         batch.updateUnconfirmedReason(merged);
     if (!m_source.postprocessorError.isEmpty())
@@ -780,6 +787,40 @@ void MessageProcessor::markProcessed(WriteBatch &batch, const ConnectorMessage &
     // That reads what the first commit of the run has stored.
     if (isIntact && runOf(m_source).isInPlace() && m_pending.waitUntilWritten())
         restoreUnchanged(*m_compiled.store, m_source, destinationMessages(), m_deleted, batch);
+}
+
+// Looks at the reply of step 19 ahead of time, so that T4 stores its failure.
+void MessageProcessor::judgeReply(const ConnectorMessage &merged)
+{
+    const SourceSettings &settings = m_compiled.sourceSettings;
+    if (!m_isSenderWaiting || responseKind(settings) != ResponseKind::Content
+        || !answersSender(settings, m_source))
+        return;
+
+    const std::vector<const ConnectorMessage *> destinations = destinationMessages();
+    std::optional<Response> reply;
+    Diagnostics found;
+    const auto done = withinBudget(m_compiled.budget, m_source.raw ? m_source.raw->data.size() : 0,
+                                   {}, [&] {
+                                       reply = responseInMap(settings, m_source);
+                                       if (reply)
+                                           found = checkReply(m_compiled, m_processing, m_source,
+                                                              destinations, reply->message);
+                                   });
+    if (!done) // Selecting the response has the same limits, and reports them.
+        return;
+    for (const Diagnostic &warning : std::as_const(found))
+        m_source.addWarning(warning);
+
+    // After an error, the sender would repeat what a receiver has already.
+    const auto mayHaveIt = [](const ConnectorMessage *row) {
+        return row->sendResult >= SendResult::MayHaveArrived || row->routes > 0
+            || row->status == MessageStatus::Queued;
+    };
+    const bool isDelivered = merged.routes > 0 || std::ranges::any_of(destinations, mayHaveIt);
+    const Diagnostics causes = m_compiled.warningPolicy.failing(found, WarningReach::Itself);
+    if (!causes.isEmpty() && !isDelivered && !isErrorAnswer(*reply))
+        m_replyError = failureText(causes);
 }
 
 // Only the stored row gets the status ERROR, so that the reply and the handling of a file stay.
@@ -843,6 +884,8 @@ void MessageProcessor::selectResponse()
         });
     if (!done)
         selected = done.error();
+    else if (!m_replyError.isEmpty())
+        selected = Error{ErrorCode::Invalid, m_replyError};
 
     if (selected) {
         m_response = std::move(*selected);

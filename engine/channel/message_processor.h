@@ -111,6 +111,7 @@ private:
     void finish();
     bool runPostprocessor(ConnectorMessage &merged);
     void markProcessed(WriteBatch &batch, const ConnectorMessage &merged);
+    void judgeReply(const ConnectorMessage &merged);
     void storeFailureOfSource(WriteBatch &batch);
     void reportFailureToSender() const;
     void selectResponse();
@@ -154,6 +155,8 @@ private:
     /// Destinations whose connector message a user deleted while processing was interrupted.
     std::vector<MetaDataId> m_deleted;
     std::optional<Response> m_response;
+    bool m_isSenderWaiting = false; ///< Whether a reply is selected after T4, and is sent.
+    QString m_replyError; ///< If set, the sender gets this error instead of a damaged reply.
     bool m_finished = false; ///< Whether T4 has been submitted.
     QString m_abandonment; ///< See ScriptContext::abandonment.
 };

@@ -67,6 +67,17 @@ bool answersSender(const SourceSettings &settings, const ConnectorMessage &sourc
         || place.toText() == (settings.firstResponse ? u"1" : u"true");
 }
 
+std::optional<Response> responseInMap(const SourceSettings &settings,
+                                      const ConnectorMessage &source)
+{
+    const Value value = source.responseMap.value(responseSetting(settings));
+    if (value.isNull())
+        return std::nullopt;
+    if (const Response *response = value.response())
+        return *response;
+    return Response{MessageStatus::Sent, value.toText().toUtf8(), {}, {}, ResponseCheck::None};
+}
+
 Result<std::optional<Response>> selectResponse(
     const CompiledChannel &compiled, const ConnectorMessage &source,
     const std::vector<const ConnectorMessage *> &destinations, const ConnectorMessage &merged,
@@ -94,14 +105,7 @@ Result<std::optional<Response>> selectResponse(
         return acknowledge(source.status, source);
     if (setting == destinationsCompleted)
         return acknowledge(destinationsStatus(compiled, source, destinations), merged);
-
-    const auto found = source.responseMap.find(setting);
-    if (found == source.responseMap.end() || found->isNull())
-        return std::optional<Response>();
-    if (const Response *response = found->response())
-        return std::optional<Response>(*response);
-    return std::optional<Response>(
-        Response{MessageStatus::Sent, found->toText().toUtf8(), {}, {}, ResponseCheck::None});
+    return responseInMap(compiled.sourceSettings, source);
 }
 
 } // namespace millrace

@@ -28,6 +28,10 @@ ResponseKind responseKind(const SourceSettings &settings);
 /// first or the last message.
 bool answersSender(const SourceSettings &settings, const ConnectorMessage &source);
 
+/// Returns the entry of the response map that the settings name, for ResponseKind::Content.
+std::optional<Response> responseInMap(const SourceSettings &settings,
+                                      const ConnectorMessage &source);
+
 /// Returns the response, or nothing if none is to be sent. `source` holds the merged response map,
 /// and `merged` the maps for acknowledgment templates, whose unset variables are reported in
 /// `warnings`. Fails if the data type cannot generate the acknowledgment.

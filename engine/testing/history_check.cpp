@@ -7,6 +7,7 @@
 #include "engine/channel/preview/channel_preview.h"
 #include "engine/model/message/imported_message.h"
 #include "engine/testing/channel_edits.h"
+#include "engine/testing/effect_count.h"
 #include "engine/testing/oie_syntax.h"
 #include "engine/testing/stored_input.h"
 
@@ -330,6 +331,10 @@ private:
 
     void compare(Rerun &rerun)
     {
+        // Of a file that is split now, a row that fails is compared, or else the first.
+        std::ranges::stable_partition(rerun.after.output.messages, [](const Message &each) {
+            return !failingConnectorsOf(each).empty();
+        });
         const ReplayedMessage after = takeMessage(rerun.after, 0);
         std::optional<ReplayedMessage> before;
         // The stored results are a better basis than a run that has lacked a global object.
@@ -379,6 +384,8 @@ private:
                 m_observer.addRefused(id, u"A script did not finish in time"_s);
             else if (run.hasTimedOut)
                 m_observer.addUnchecked(id, UncheckedReason::TimedOut, {});
+            else if (run.output.messages.empty() && run.output.error.isEmpty()) // Only a header.
+                m_observer.addUnchecked(id, UncheckedReason::NoContent, {});
             else if (run.output.messages.empty())
                 m_observer.addRefused(id, run.output.error);
             else if (isPartial && !m_observer.comparesPartialRuns())

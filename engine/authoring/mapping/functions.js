@@ -420,21 +420,28 @@ MappingTable.noteValues = function() {
         MappingTable.inbound.isUnique = undefined;
         if (strays[groups] === undefined)
             strays[groups] = count(groups) !== count(groups.slice(-1));
-        if (strays[groups])
+        // A loop over a part of an order, such as ['SPM', 'OBX'], is meant to skip the other OBX.
+        if (strays[groups] && !/^((PID|ORC|OBR),)+\w+$/.test(groups.join()))
             MappingTable.inbound.checkRead(row, path);
+        else if (strays[groups] && isLeftOut(row, path))
+            MappingTable.refuse('dropped-record', 'A value is not in the output, because its segment is in no ' + groups[0] + ' group.');
+        MappingTable.row = '';
     };
     MappingTable.inbound.checkRead = function(row, path) {
+        if (isLeftOut(row, path))
+            MappingTable.warn('missing-value', 'A value is not in the output, because its loop had no item for it.');
+        MappingTable.row = '';
+    };
+    function isLeftOut(row, path) {
         noted.splice(0, noted.length).join('\ufdd0').split('\ufdd0').forEach(function(text) {
             values['=' + text] = true;
         });
         MappingTable.row = row;
         MappingTable.inbound.isUnique = undefined; // This is about the values of all patients.
-        if (MappingTable.inbound.texts(msg, path).some(function(text) {
-                return text !== '' && text.indexOf('""') < 0 && !values['=' + text];
-            }))
-            MappingTable.warn('missing-value', 'A value is not in the output, because its loop had no item for it.');
-        MappingTable.row = '';
-    };
+        return MappingTable.inbound.texts(msg, path).some(function(text) {
+            return text !== '' && text.indexOf('""') < 0 && !values['=' + text];
+        });
+    }
 };
 
 // Returns the values of a source, in a list for each HL7 segment, or else in one list. Each value
@@ -1185,7 +1192,7 @@ MappingTable.csv = function(options) {
         if (root.child(1).length() > 0 && !e4x.isBlank(root.child(1)[0]))
             return;
         if (titles(root).join('') !== '' && names.some(function(name) { return titleIndex(name) < 0; }))
-            MappingTable.warn('missing-value', 'The first row was skipped as the header, but lacks a title that the table reads.');
+            MappingTable.refuse('dropped-record', 'The first row was skipped as the header, but lacks a title that the table reads.');
     };
     // This is the short way to a cell that the row of a loop has already.
     var openRow, cells;

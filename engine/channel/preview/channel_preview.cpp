@@ -9,6 +9,7 @@
 #include "engine/channel/validation/channel_check.h"
 #include "engine/channel/validation/channel_scripts.h"
 #include "engine/channel_xml/secrets.h"
+#include "engine/datatype/delimited/delimited_header.h"
 #include "engine/model/scripts/script_text.h"
 #include "engine/model/testing/channel_test.h"
 #include "engine/script/realm/unshared_data.h"
@@ -423,7 +424,11 @@ PreviewOutput ChannelPreview::dispatch(RawMessage input, std::span<const Content
         m_store.setNextMessageId(input.reprocessing->messageId);
 
     // A stored message has been split off its batch already, and is not in this store to replace.
-    const bool isStored = std::exchange(input.reprocessing, std::nullopt)
+    // But the header of CSV that was stored whole, before the channel split it, is no row.
+    const CompiledChannel &compiled = m_channel->compiled();
+    const bool skipsHeader = compiled.batching
+        && !expectedHeader(compiled.config.source.transformer.inbound.properties).isEmpty();
+    const bool isStored = (std::exchange(input.reprocessing, std::nullopt) && !skipsHeader)
         || input.sourceMap.contains(MapKey::batchId);
     constexpr auto admission = Channel::Admission::Normal;
     PreviewOutput output;

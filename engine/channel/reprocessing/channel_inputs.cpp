@@ -29,7 +29,7 @@ bool isSchedulingSetting(const PropertyTree &group, const PropertyTree &setting)
         && std::ranges::count(names, QByteArrayView(setting.name)) > 0;
 }
 
-constexpr qsizetype bytesPerInput = 6;
+constexpr qsizetype bytesPerInput = ChannelInputs::digestBytes;
 
 // Computes one part of the digest of ChannelInputs.
 class InputHash

@@ -20,6 +20,8 @@ enum class StoredContentConcern;
 class ChannelInputs
 {
 public:
+    static constexpr qsizetype digestBytes = 6;
+
     ChannelInputs() = default; ///< The digest is empty.
     /// Reads the files of External Scripts. What `services` refers to must outlive this object.
     ChannelInputs(const ChannelConfig &config, const ChannelServices &services);
@@ -30,7 +32,7 @@ public:
     QByteArray digest() const;
     /// Returns what has been edited since digest() returned `recorded`.
     std::set<StoredContentConcern> editsSince(const QByteArray &recorded) const;
-    /// Returns a keyed digest of credentials, whatever their order.
+    /// Returns a keyed digest of credentials, whatever their order. It has `digestBytes`.
     QByteArray digestOf(QByteArrayList credentials) const;
 
 private:

@@ -94,7 +94,7 @@ ConnectorMessage StoredContentSender::rowWithContentOf(const ConnectorMessage &f
     RunRecord &run = editRun(row);
     run.inputs = failedRun.inputs;
     run.addressDigest = failedRun.addressDigest;
-    run.credentialsDigest = failedRun.credentialsDigest;
+    run.credentialsDigest = digestOfSentCredentials(failedRun); // The plan has named the server.
     run.inexactKeys = failedRun.inexactKeys;
     run.hasInexactMapsAtSend = failedRun.hasInexactMapsAtSend;
     run.addedAttachments = state.addedAttachments;

@@ -12,6 +12,7 @@
 #include "engine/channel/spi/template_text.h"
 #include "engine/channel/warnings/known_damage.h"
 #include "engine/channel/warnings/message_warnings.h"
+#include "engine/channel/warnings/send_checks.h"
 #include "engine/datatype/json/json_numbers.h"
 #include "engine/model/diagnostics/diagnostic_table.h"
 #include "engine/model/message/run_record.h"
@@ -108,7 +109,8 @@ std::shared_ptr<RoutingFailures> watchRoutingResults(ScriptContext &context,
 
 // A script that routes the message comes before the check that would have stopped it. One that runs
 // after a send may report that very failure.
-Diagnostics damageToPassOn(const CompiledChannel &compiled, const ConnectorMessage &message)
+Diagnostics damageToPassOn(const CompiledChannel &compiled, const ProcessingContext &processing,
+                           const ConnectorMessage &message, const RawMessage &routed)
 {
     const bool isBeforeSend = message.status == MessageStatus::Received
         || message.status == MessageStatus::Queued;
@@ -116,10 +118,11 @@ Diagnostics damageToPassOn(const CompiledChannel &compiled, const ConnectorMessa
         return {};
 
     const RunRecord &run = runOf(message);
-    const Diagnostics damage = compiled.warningPolicy.failing(run.sourceDamage + message.warnings,
-                                                              WarningReach::Message);
+    Diagnostics damage = compiled.warningPolicy.failing(run.sourceDamage + message.warnings,
+                                                        WarningReach::Message);
+    damage.removeIf(isRoutedWord); // It matters only if it is in `routed`.
     if (compiled.warningPolicy.check(damage, run.contentCheck))
-        return {};
+        return checkRouted(compiled, processing, message, routed);
     return {diagnostic("routed-damage"_code,
                        {compiled.config.name, QString::fromUtf8(damage.first().code)})};
 }
@@ -312,7 +315,7 @@ ScriptContext scriptContext(const CompiledChannel &compiled, ConnectorMessage &m
                                    processing.storage.enabled ? processing.messageId : 0,
                                    message.metaDataId};
         raw.earlierRoutes = earlierRoutes;
-        raw.warnings += damageToPassOn(compiled, message);
+        raw.warnings += damageToPassOn(compiled, processing, message, raw);
         if (raw.sourceMap.contains(MapKey::sourceMessageId))
             raw.run = std::make_shared<const RunRecord>(RunRecord{.imitatesChannelWriter = true});
         return route(*compiled.host, sender, target, byId, std::move(raw));

@@ -9,6 +9,7 @@
 #include "engine/channel/settings/value_escaping.h"
 #include "engine/channel/spi/oauth_setting.h"
 #include "engine/channel_xml/xml_tree.h"
+#include "engine/datatype/output_syntax.h"
 #include "engine/model/config/channel_config.h"
 #include "engine/model/message/run_record.h"
 #include "engine/model/secrets/credentials.h"
@@ -394,8 +395,14 @@ private:
 
 OutgoingProperties::OutgoingProperties(PropertyTree configured, ConnectorTypeInfo type,
                                        QByteArrayList bareVariables)
+    : OutgoingProperties(std::move(configured), std::move(type), std::move(bareVariables), {})
+{}
+
+OutgoingProperties::OutgoingProperties(PropertyTree configured, ConnectorTypeInfo type,
+                                       QByteArrayList bareVariables, ChannelWording wording)
     : m_configured(std::move(configured)), m_type(std::move(type)),
-      m_bareVariables(std::move(bareVariables)), m_spareTrees(std::make_shared<SpareTrees>())
+      m_bareVariables(std::move(bareVariables)), m_wording(std::move(wording)),
+      m_spareTrees(std::make_shared<SpareTrees>())
 {
     for (const PropertySpec &spec : effectiveSpecs(m_type.properties, m_configured)) {
         const PropertyTree *element = m_configured.find(spec.key);
@@ -511,11 +518,33 @@ Result<void> OutgoingProperties::checkSetting(const Setting &setting,
     return refusedSetting(setting.spec, problem);
 }
 
+// That is so if the channel's author has written the separator, or the message has these fields.
+bool OutgoingProperties::isSeveralFields(const Setting &setting, const TemplateScope &scope,
+                                         const QByteArray &value, char separator) const
+{
+    const auto hasTheFields = [&](const std::optional<Content> &content) {
+        return content && !beginsLikeJson(content->data)
+            && (content->data.contains(QByteArray(separator + value))
+                || content->data.contains(QByteArray(value + separator)));
+    };
+    const bool isConfigured = scope.maps.configuration
+        && std::ranges::contains(*scope.maps.configuration, QString::fromUtf8(value),
+                                 &Value::toText);
+    return isConfigured || m_wording.mayHaveJoined(value, separator)
+        || m_configured.value(setting.spec.key).contains(value)
+        || (scope.message
+            && (hasTheFields(scope.message->raw) || hasTheFields(scope.message->encoded)));
+}
+
 // Returns a warning if a value may also be meant as syntax.
 std::optional<Diagnostic> OutgoingProperties::escapeValues(const Setting &setting,
+                                                           const TemplateScope &scope,
                                                            RenderedText &rendered) const
 {
     if (isContentTarget(setting.target)) {
+        escapeValuesInHl7(rendered, [&](const QByteArray &value, char separator) {
+            return isSeveralFields(setting, scope, value, separator);
+        });
         const bool isXml = setting.spec.key == m_type.payloadKey && hasXmlPayload();
         return escapeValuesInContent(rendered, isXml ? ContentSyntax::Xml : ContentSyntax::Any,
                                      setting.spec.label);
@@ -571,8 +600,9 @@ Result<PropertyTree> OutgoingProperties::renderSetting(const Setting &setting,
             if (isInvalid)
                 *warnings += diagnostic("invalid-template-text"_code, {setting.spec.label});
         }
-        const std::optional<Diagnostic> ambiguity = isCredential ? std::nullopt
-                                                                 : escapeValues(setting, rendered);
+        const std::optional<Diagnostic> ambiguity = isCredential
+            ? std::nullopt
+            : escapeValues(setting, scope, rendered);
         if (warnings && ambiguity && isUsed())
             *warnings += *ambiguity;
         RETURN_IF_ERROR(checkSetting(setting, rendered));
@@ -880,6 +910,39 @@ QString OutgoingProperties::serverOf(const PropertyTree &properties) const
     if (host.isEmpty() || port.isEmpty())
         return QString::fromUtf8(host);
     return QString::fromUtf8(host + ':' + port);
+}
+
+QStringList OutgoingProperties::keysThatName(const QString &server,
+                                             const ValueMap &configuration) const
+{
+    const qsizetype colon = server.lastIndexOf(u':');
+    const QString host = colon < 0 ? server : server.first(colon);
+    const QString port = colon < 0 ? server : server.sliced(colon + 1);
+    const QByteArrayList literals = m_wording.own().literals;
+
+    // Other channels may have keys for the same server. Those count only if no script of this one
+    // names a key or the server, as with $cfg(site + 'Url').
+    QStringList named;
+    QStringList others;
+    for (auto entry = configuration.begin(); entry != configuration.end(); ++entry) {
+        const QString value = entry->toText().trimmed();
+        if (value != port && !value.contains(host))
+            continue;
+        const QString place = value.contains(u"://")
+            ? QString::fromUtf8(serverInUrl(maskedUrl(value.toUtf8())))
+            : value.section(u'/', 0, 0);
+        const bool namesHost = place == server || place == host
+            || value.section(u"://"_s, 1) == host;
+        if (literals.contains(entry.key().toUtf8()) && (namesHost || value == port))
+            named += entry.key();
+        else if (namesHost)
+            others += entry.key();
+    }
+
+    const auto hasHost = [bytes = host.toUtf8()](const QByteArray &each) {
+        return each.contains(bytes);
+    };
+    return !named.isEmpty() || std::ranges::any_of(literals, hasHost) ? named : others;
 }
 
 QByteArrayList OutgoingProperties::credentialsIn(const PropertyTree &properties) const

@@ -4,6 +4,7 @@
 #include "engine/channel/spi/serial_name.h"
 #include "engine/channel/spi/sql_template.h"
 #include "engine/channel/spi/template_text.h"
+#include "engine/channel/warnings/channel_wording.h"
 #include "engine/model/config/connector_type_info.h"
 
 #include <memory>
@@ -22,6 +23,9 @@ public:
     /// `bareVariables` are the names for which `$name` is a variable, even if it is not set.
     OutgoingProperties(PropertyTree configured, ConnectorTypeInfo type,
                        QByteArrayList bareVariables = {});
+    /// For a destination that sends. `wording` tells which values its scripts have put together.
+    OutgoingProperties(PropertyTree configured, ConnectorTypeInfo type,
+                       QByteArrayList bareVariables, ChannelWording wording);
 
     /// Renders all templates, and escapes their values where that is needed, and adds to `warnings`
     /// each variable that is left as text. If that is in a credential for the peer, adds the
@@ -73,6 +77,9 @@ public:
     /// Returns the server that rendered or stored `properties` go to, as "host:port", or without
     /// the port if they name none. Returns an empty string if they have no server.
     QString serverOf(const PropertyTree &properties) const;
+    /// Returns the keys of the `configuration` map from which a script may have taken `server`,
+    /// which is a result of serverOf().
+    QStringList keysThatName(const QString &server, const ValueMap &configuration) const;
     /// Returns the credentials for the receiver, including those in headers and URLs, as they are
     /// configured. They are only good for comparing, and are secret.
     QByteArrayList credentials() const { return credentialsIn(m_configured); }
@@ -110,7 +117,10 @@ private:
     void addSql(const PropertySpec &spec, const QByteArray &text);
     void addUndeclaredPasswords(const PropertyTree &parent, const QByteArray &prefix);
     Result<void> checkSetting(const Setting &setting, const RenderedText &rendered) const;
-    std::optional<Diagnostic> escapeValues(const Setting &setting, RenderedText &rendered) const;
+    std::optional<Diagnostic> escapeValues(const Setting &setting, const TemplateScope &scope,
+                                           RenderedText &rendered) const;
+    bool isSeveralFields(const Setting &setting, const TemplateScope &scope,
+                         const QByteArray &value, char separator) const;
     Result<PropertyTree> renderSetting(const Setting &setting, const TemplateScope &scope,
                                        Diagnostics *warnings = nullptr,
                                        QStringList *unsetCredentials = nullptr) const;
@@ -128,6 +138,7 @@ private:
     const PropertyTree m_configured;
     const ConnectorTypeInfo m_type;
     const QByteArrayList m_bareVariables;
+    const ChannelWording m_wording;
     std::vector<Setting> m_settings;
     std::vector<QByteArray> m_contentKeys;
     std::vector<QByteArray> m_outputKeys;

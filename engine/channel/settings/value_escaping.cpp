@@ -2,6 +2,7 @@
 #include "engine/channel/settings/value_escaping.h"
 
 #include "engine/base/literals.h"
+#include "engine/datatype/hl7v2/er7_escaping.h"
 #include "engine/datatype/output_syntax.h"
 #include "engine/model/secrets/credentials.h"
 #include "engine/text/json_tree.h"
@@ -263,6 +264,70 @@ bool escapeValuesInXml(RenderedText &xml, ContentSyntax syntax)
     return staysInPlace;
 }
 
+// HL7
+
+struct Hl7Marks
+{
+    char separator;
+    char escape;
+};
+
+// Segments without a header are told from other text with bars by their names.
+std::optional<Hl7Marks> hl7MarksOf(const QByteArray &content)
+{
+    static const QRegularExpression start(
+        uR"(\A(?:\xef\xbb\xbf)?[\x00- ]*(?:(?:MSH|FHS|BHS)([^\w\s])[^\w\s]{2}(?!\1)([^\w\s]))"
+        uR"(|(?:EVN|PID|PV1|NK1|ORC|OBR|OBX|NTE|MSA)\|))"_s);
+    const QRegularExpressionMatch match = start.match(QString::fromLatin1(content.left(64)));
+    if (!match.hasMatch())
+        return std::nullopt;
+    if (!match.hasCaptured(1))
+        return Hl7Marks{'|', '\\'};
+    return Hl7Marks{match.captured(1).front().toLatin1(), match.captured(2).front().toLatin1()};
+}
+
+bool isHl7LineEnd(char c)
+{
+    return c == '\r' || c == '\n';
+}
+
+bool beginsSegment(QByteArrayView text, char separator)
+{
+    const auto isOfName = [](char c) { return (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9'); };
+    return text.size() > 3 && text[0] >= 'A' && std::ranges::all_of(text.first(3), isOfName)
+        && text[3] == separator;
+}
+
+// Returns whether the value stands in one field, and pushes a later field out of its place.
+bool movesLaterField(const RenderedText &hl7, ValueSpan span, char separator)
+{
+    const QByteArrayView text = hl7.text;
+    const QByteArrayView value = text.sliced(span.begin, span.end - span.begin);
+    const auto isSeparator = [separator](char c) { return c == separator; };
+    const bool endsField = value.contains(separator) || std::ranges::any_of(value, isHl7LineEnd);
+    if (!endsField || std::ranges::all_of(value, isSeparator))
+        return false;
+
+    qsizetype lineBegin = span.begin;
+    while (lineBegin > 0 && !isHl7LineEnd(text[lineBegin - 1]) && text[lineBegin - 1] != '\v')
+        --lineBegin;
+    const QByteArrayView before = text.sliced(lineBegin, span.begin - lineBegin);
+    const QByteArrayView rest = text.sliced(span.end);
+    const QByteArrayView after(rest.begin(), std::ranges::find_if(rest, isHl7LineEnd));
+    const auto *nextField = std::ranges::find(after, separator);
+    if (!beginsSegment(before, separator) || std::all_of(nextField, after.end(), isSeparator))
+        return false;
+
+    // In "PID|1${fields}|F", the template has left a separator to the value.
+    const bool suppliesSeparator = (value.startsWith(separator) && !before.endsWith(separator))
+        || (value.endsWith(separator) && !after.startsWith(separator));
+    for (qsizetype at = span.begin; at < span.end; ++at) {
+        if (isHl7LineEnd(text[at]) && beginsSegment(text.sliced(at + 1), separator))
+            return false;
+    }
+    return !suppliesSeparator;
+}
+
 } // namespace
 
 std::optional<Diagnostic> escapeValuesInContent(RenderedText &content, ContentSyntax syntax,
@@ -286,6 +351,30 @@ std::optional<Diagnostic> escapeValuesInContent(RenderedText &content, ContentSy
     if (isXml && !escapeValuesInXml(content, syntax))
         return diagnostic("malformed-xml/value"_code, {label});
     return {};
+}
+
+void escapeValuesInHl7(RenderedText &content, const IsSeveralFields &isSeveralFields)
+{
+    // This spares a message that is inserted whole any search.
+    const auto isInside = [&content](ValueSpan span) {
+        return span.begin > 0 && span.end < content.text.size();
+    };
+    if (std::ranges::none_of(content.data, isInside))
+        return;
+    const std::optional<Hl7Marks> marks = hl7MarksOf(content.text);
+    const auto needsEscapes = [&](ValueSpan span) {
+        return movesLaterField(content, span, marks->separator)
+            && !isSeveralFields(valueAt(content, span), marks->separator);
+    };
+    if (!marks || std::ranges::none_of(content.data, needsEscapes))
+        return;
+
+    content.changeValues([&](ValueSpan span) {
+        if (!needsEscapes(span))
+            return valueAt(content, span);
+        return escapedWithinField(valueAt(content, span), QByteArray(1, marks->separator),
+                                  QByteArray(1, marks->escape), LineFeeds::EndSegments);
+    });
 }
 
 void escapeValuesInUrl(RenderedText &url)

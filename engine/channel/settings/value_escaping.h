@@ -21,6 +21,13 @@ enum class ContentSyntax { Any, Xml };
 std::optional<Diagnostic> escapeValuesInContent(RenderedText &content, ContentSyntax syntax,
                                                 const QString &label);
 
+/// Returns whether a value is known to be meant as several HL7 fields with this separator.
+using IsSeveralFields = std::function<bool(const QByteArray &value, char separator)>;
+
+/// If `content` is HL7, escapes the field separators and line breaks of each value that would move
+/// a later field of its segment. A value that has segments stays.
+void escapeValuesInHl7(RenderedText &content, const IsSeveralFields &isSeveralFields);
+
 /// Percent-encodes the values of an HTTP `url` that are in its path or are the value of a
 /// parameter, if RenderedText::check() would refuse it. That still refuses what is ambiguous.
 void escapeValuesInUrl(RenderedText &url);

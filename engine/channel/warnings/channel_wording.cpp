@@ -60,7 +60,9 @@ struct ChannelWording::Texts
 {
     QByteArrayList scripts;
     std::once_flag isAnalyzed;
-    OwnWording own; // Apart from its templates, this is filled in on first use.
+    // Apart from the templates, these are filled in on first use.
+    OwnWording own;
+    QByteArrayList allLiterals; // Including single characters.
 };
 
 ChannelWording::ChannelWording(const ChannelConfig &config, const ChannelServices &services)
@@ -79,19 +81,47 @@ ChannelWording::ChannelWording(const ChannelConfig &config, const ChannelService
         m_texts->own.templates += destination.transformer.outboundTemplate;
 }
 
+void ChannelWording::analyze() const
+{
+    std::call_once(m_texts->isAnalyzed, [this] {
+        const Budget::Suspension suspension; // It is done for all messages of the channel.
+        for (const QByteArray &script : std::as_const(m_texts->scripts))
+            m_texts->allLiterals += literalsOfScript(script);
+        m_texts->own.literals = m_texts->allLiterals;
+        m_texts->own.literals.removeIf([](const QByteArray &each) { return each.size() < 2; });
+        m_texts->own.copiesMarkup = mentions(u"toXMLString"_s) || mentions(u"xsl:copy"_s);
+    });
+}
+
 OwnWording ChannelWording::own() const
 {
     if (!m_texts)
         return {};
-
-    std::call_once(m_texts->isAnalyzed, [this] {
-        const Budget::Suspension suspension; // It is done for all messages of the channel.
-        for (const QByteArray &script : std::as_const(m_texts->scripts))
-            m_texts->own.literals += literalsOfScript(script);
-        m_texts->own.literals.removeIf([](const QByteArray &each) { return each.size() < 2; });
-        m_texts->own.copiesMarkup = mentions(u"toXMLString"_s) || mentions(u"xsl:copy"_s);
-    });
+    analyze();
     return m_texts->own;
+}
+
+bool ChannelWording::mayHaveJoined(const QByteArray &value, char separator) const
+{
+    if (!m_texts)
+        return false;
+    analyze();
+    // The expressions of a template literal hide what it gives.
+    return std::ranges::any_of(std::as_const(m_texts->allLiterals), [&](const QByteArray &each) {
+        return each.contains(separator) && (each.startsWith('`') || value.contains(each));
+    });
+}
+
+bool ChannelWording::looksFor(const QString &word) const
+{
+    if (!m_texts)
+        return false;
+    const QRegularExpression test(
+        uR"(\btypeof\b[^=;\n]*=+\s*['"]\w+(*SKIP)(*FAIL)|(['"/]|\bis)%1)"_s.arg(
+            QRegularExpression::escape(word)));
+    return std::ranges::any_of(std::as_const(m_texts->scripts), [&test](const QByteArray &script) {
+        return QString::fromLatin1(script).contains(test);
+    });
 }
 
 bool ChannelWording::mayRead(const QString &segment, int field) const

@@ -24,8 +24,14 @@ public:
     OwnWording own() const;
     /// Returns whether a script may read `field` of an HL7 segment, or a later one.
     bool mayRead(const QString &segment, int field) const;
+    /// Returns whether a script has a text with `separator` that is a part of `value`, such as the
+    /// '|' of `a + '|' + b`.
+    bool mayHaveJoined(const QByteArray &value, char separator) const;
+    /// Returns whether a script tests values for a word such as "undefined", other than by typeof.
+    bool looksFor(const QString &word) const;
 
 private:
+    void analyze() const;
     bool mentions(const QString &name) const;
 
     struct Texts;

@@ -2,13 +2,18 @@
 #include "engine/channel/warnings/kept_bytes_check.h"
 
 #include "engine/base/literals.h"
+#include "engine/channel/scripts/script_contexts.h"
 #include "engine/channel/warnings/message_warnings.h"
 #include "engine/channel/warnings/send_checks.h"
 #include "engine/datatype/output_syntax.h"
 #include "engine/model/diagnostics/diagnostic_table.h"
 #include "engine/model/message/kept_bytes_damage.h"
+#include "engine/model/message/run_record.h"
+#include "engine/script/undecoded_text.h"
 #include "engine/text/byte_order_mark.h"
 #include "engine/text/kept_bytes.h"
+
+#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -31,6 +36,19 @@ bool mayHaveReplacementCharacter(const QByteArray &text)
     const QByteArray lower = text.toLower();
     return hasReplacementCharacter(text) || lower.contains("\\ufffd") || lower.contains("&#xfffd;")
         || lower.contains("&#65533;") || lower.contains("%ef%bf%bd");
+}
+
+// JSON.stringify() writes a kept byte as the second half of a pair, without the first.
+bool hasKeptByteInJson(const QByteArray &text)
+{
+    static const QRegularExpression escape(uR"((?<!\\ud[89ab]..)\\udc[[:xdigit:]]{2})"_s);
+    return text.contains("\\udc") && QString::fromLatin1(text).contains(escape);
+}
+
+bool treeMentions(const PropertyTree &tree, const QByteArray &name)
+{
+    return tree.text.contains(name)
+        || std::ranges::any_of(tree.children, std::bind_back(treeMentions, name));
 }
 
 bool treeHasReplacementCharacter(const PropertyTree &tree)
@@ -58,7 +76,8 @@ public:
         : m_compiled(compiled), m_processing(processing), m_destination(destination),
           m_message(message),
           m_hasKeptInput(
-              hasKeptBytes(processing.received.value_or(message.raw.value_or(Content()).data)))
+              hasKeptBytes(processing.received.value_or(message.raw.value_or(Content()).data))),
+          m_hasLostBytes(runOf(message).outsideMarks.contains(keptBytesMark))
     {}
 
     std::optional<Diagnostic> damageIn(const PropertyTree &setting, const QByteArray &key)
@@ -66,8 +85,9 @@ public:
         const KeptBytes form = keptBytesIn(setting.text);
         if (form != KeptBytes::None && !mayPass(setting.text, form, key))
             return keptBytesDamage(setting.text, u"The channel has converted"_s);
-        const bool isReplaced = m_hasKeptInput ? mayHaveReplacementCharacter(setting.text)
-                                               : hasReplacementCharacter(setting.text);
+        const bool isReplaced = m_hasKeptInput || m_hasLostBytes
+            ? mayHaveReplacementCharacter(setting.text) || hasKeptByteInJson(setting.text)
+            : hasReplacementCharacter(setting.text);
         if (isReplaced) {
             if (std::optional<Diagnostic> damage = damageOfReplacement(key))
                 return damage;
@@ -138,9 +158,25 @@ private:
             return diagnostic("invalid-bytes/name"_code);
         const bool hasUndecodedInput = std::ranges::any_of(
             inputs(), [](const QByteArray &input) { return hasKeptBytes(input); });
-        if (hasUndecodedInput && writers == 0)
+        const bool hasCause = hasUndecodedInput || m_hasLostBytes
+            || (configured != nullptr && namesUndecodedText(*configured));
+        if (hasCause && writers == 0)
             return diagnostic("invalid-bytes/replaced"_code);
         return std::nullopt;
+    }
+
+    // Returns whether a template may insert what an earlier message has left in a global map.
+    bool namesUndecodedText(const PropertyTree &setting) const
+    {
+        const ScriptMaps maps = sharedMaps(m_compiled);
+        for (const SharedMap *map : {maps.globalChannel, maps.global}) {
+            const ValueMap entries = map ? map->entries() : ValueMap();
+            for (auto entry = entries.begin(); entry != entries.end(); ++entry) {
+                if (UndecodedText::isIn(*entry) && treeMentions(setting, entry.key().toUtf8()))
+                    return true;
+            }
+        }
+        return false;
     }
 
     const CompiledChannel &m_compiled;
@@ -148,6 +184,7 @@ private:
     const Destination &m_destination;
     const ConnectorMessage &m_message;
     const bool m_hasKeptInput; ///< As far as that is known without reading the store.
+    const bool m_hasLostBytes; ///< In a script, which may have got them from an earlier message.
     std::optional<QByteArrayList> m_inputs;
 };
 

@@ -6,6 +6,8 @@
 #include "engine/channel/warnings/message_warnings.h"
 #include "engine/datatype/json/json_numbers.h"
 #include "engine/model/message/run_record.h"
+#include "engine/script/undecoded_text.h"
+#include "engine/text/kept_bytes.h"
 
 #include <QRegularExpression>
 
@@ -87,7 +89,10 @@ KnownDamage damageOfCut(const Diagnostic &warning, const CutValue &cut,
 
 void noteOutsideText(ConnectorMessage &message, const QByteArray &text)
 {
-    for (const QByteArray &mark : suspectMarksIn(text)) {
+    QByteArrayList marks = suspectMarksIn(text);
+    if (keptBytesIn(text) == KeptBytes::Escaped)
+        marks += keptBytesMark;
+    for (const QByteArray &mark : std::as_const(marks)) {
         if (!runOf(message).outsideMarks.contains(mark))
             editRun(message).outsideMarks += mark;
     }
@@ -143,6 +148,19 @@ void noteCutValues(ConnectorMessage &message, const QByteArray &content)
         cut = {line.toLatin1(), lineBreak, {}};
         if (segmentEnd.isEmpty())
             segmentEnd = lineBreak;
+    }
+}
+
+bool isRoutedWord(const Diagnostic &warning)
+{
+    return warning.is("routed-damage/word"_code);
+}
+
+void noteRoutedWords(ConnectorMessage &source)
+{
+    for (const Diagnostic &warning : std::as_const(source.warnings)) {
+        if (isRoutedWord(warning))
+            addKnownDamage(source, {warning, {warning.arguments.last().toLatin1()}});
     }
 }
 

@@ -20,6 +20,10 @@ void noteOutsideText(ConnectorMessage &message, const QByteArray &text);
 void noteDamage(ConnectorMessage &message, const Diagnostic &warning, const QByteArrayList &signs);
 /// Notes each value of the HL7 message `content` that a line break has cut off.
 void noteCutValues(ConnectorMessage &message, const QByteArray &content);
+/// Returns whether `warning` names a word such as `undefined` that another channel has routed here.
+bool isRoutedWord(const Diagnostic &warning);
+/// Notes those words among the warnings of `source`, which would otherwise pass as received text.
+void noteRoutedWords(ConnectorMessage &source);
 
 /// Returns the warnings of the noted damage that is in `output`.
 Diagnostics knownDamageIn(const QByteArray &output, const ConnectorMessage &message);

@@ -8,6 +8,7 @@
 #include "engine/datatype/hl7v2/hl7v2_header.h"
 #include "engine/datatype/hl7v2/response_validator.h"
 #include "engine/model/message/run_record.h"
+#include "engine/script/analysis/script_tokens.h"
 
 #include <QRegularExpression>
 
@@ -50,6 +51,8 @@ QByteArray receivedContentOf(const CompiledChannel &compiled, const ProcessingCo
 {
     if (processing.received)
         return *processing.received;
+    if (message.isSource() && message.raw)
+        return message.raw->data;
 
     const auto stored = compiled.store->openReader()->load(compiled.config.id, message.messageId);
     const ConnectorMessage *source = stored ? connectorAt(*stored, sourceMetaDataId) : nullptr;
@@ -82,6 +85,44 @@ bool hasEntries(const PropertyTree &properties, QByteArrayView key)
     return list && !list->children.empty();
 }
 
+OutputSources withDecodedContent(OutputSources sources)
+{
+    sources.received += decodedIfBase64(sources.received.first());
+    return sources;
+}
+
+// Returns a check for text that a script of the channel has made.
+OutputCheck checkOfScripts(const CompiledChannel &compiled, std::function<OutputSources()> sources)
+{
+    return {std::move(sources), [&compiled] { return compiled.wording.own(); },
+            [&compiled] { return sharedTextsOf(compiled); }};
+}
+
+// Another channel may expect XML and escape sequences, as the scripts of this one do.
+Diagnostics withoutMarkupAndEscapes(Diagnostics found)
+{
+    found.removeIf([](const Diagnostic &each) {
+        return each.is("hl7-escape"_code) || each.is("field-as-xml"_code);
+    });
+    return found;
+}
+
+// Finds `$('name')`, `$c('name')` and `channelMap.get('name')`, except in a call of the logger.
+bool readsVariable(const QByteArray &script, const QString &name)
+{
+    const ScriptTokens tokens(script);
+    for (size_t at = 1; at < tokens.size(); ++at) {
+        if (tokens.is(at, "logger") && tokens.is(at + 3, "("))
+            at = tokens.closing(at + 3);
+        const bool isGetter = tokens[at].isOneOf("$ $c $co")
+            || (tokens.is(at, "get") && tokens[at - 2].isOneOf("channelMap connectorMap"));
+        if (isGetter && tokens.is(at + 1, "(") && tokens.text(at + 2) == name
+            && tokens.is(at + 3, ")"))
+            return true;
+    }
+    return false;
+}
+
 // Checks the rendered properties of one message.
 class OutgoingCheck
 {
@@ -105,13 +146,13 @@ public:
     {
         for (const QByteArray &key : m_outgoing.outputKeys()) {
             const PropertyTree *setting = m_properties.find(key);
-            const bool isRelayed = setting && setting->children.empty()
-                && setting->text == m_received;
-            if (setting && !isRelayed)
+            if (setting && !(setting->children.empty() && isRelayed(setting->text)))
                 checkSetting(key, *setting);
         }
-        if (m_outgoing.hasScriptPayload())
+        if (m_outgoing.hasScriptPayload()) {
             checkContentOfScript();
+            checkVariablesOfScript();
+        }
         checkPassedVariables();
         return m_found;
     }
@@ -153,11 +194,20 @@ private:
             m_found += cutValuesRead(texts.join(), m_message, m_compiled.wording);
     }
 
+    // Returns whether `text` is known to be what a sender wrote, without reading the store.
+    bool isRelayed(const QByteArray &text) const
+    {
+        return text == m_received
+            && std::ranges::none_of(runOf(m_message).knownDamage, isRoutedWord,
+                                    &KnownDamage::warning);
+    }
+
     Diagnostics damageIn(const QByteArray &text)
     {
-        const Diagnostics known = knownDamageIn(text, m_message);
-        return m_check.checkValues(text)
-            + (known.isEmpty() || text == received() ? Diagnostics() : known);
+        Diagnostics known = knownDamageIn(text, m_message);
+        if (!known.isEmpty() && text == received())
+            known.removeIf(std::not_fn(isRoutedWord));
+        return m_check.checkValues(text) + known;
     }
 
     void checkPayload(const QByteArray &content)
@@ -222,7 +272,7 @@ private:
         m_check.templateText = m_configured.value(m_outgoing.payloadKey());
         m_check.label.clear();
         const bool readsEncoded = m_check.templateText.contains("getEncoded");
-        if (!readsEncoded || !m_message.encoded || m_message.encoded->data == m_received)
+        if (!readsEncoded || !m_message.encoded || isRelayed(m_message.encoded->data))
             return;
 
         Diagnostics found = damageIn(m_message.encoded->data);
@@ -230,8 +280,32 @@ private:
         m_found += found;
     }
 
+    // Likewise for the variables that it asks for. It may take an object, markup or lines apart,
+    // and may test for a missing value, so only the words in a string count.
+    void checkVariablesOfScript()
+    {
+        const QByteArray &script = m_check.templateText;
+        const auto mayBeHandled = [this](const Diagnostic &each) {
+            if (isRoutedWord(each))
+                return m_compiled.wording.looksFor(each.arguments.last());
+            return !each.is("undefined-in-output"_code)
+                || m_compiled.wording.looksFor(each.arguments.first());
+        };
+
+        ValueMap variables = m_message.channelMap;
+        variables.insert(m_message.connectorMap);
+        for (auto variable = variables.cbegin(); variable != variables.cend(); ++variable) {
+            const QString *text = variable->get<QString>();
+            if (!text || !script.contains(variable.key().toUtf8()))
+                continue;
+            Diagnostics found = damageIn(text->toUtf8());
+            found.removeIf(mayBeHandled);
+            if (!found.isEmpty() && readsVariable(script, variable.key()))
+                m_found += found;
+        }
+    }
+
     // The target of a Channel Writer would take damage in them for something that a sender wrote.
-    // It may expect XML and escape sequences, as the scripts of this channel do.
     void checkPassedVariables()
     {
         const PropertyTree *names = m_properties.child("mapVariables");
@@ -247,12 +321,8 @@ private:
         const PropertySpec *spec = m_outgoing.specOf("mapVariables");
         m_check.templateText.clear();
         m_check.label = spec ? spec->label : QString();
-        for (const QByteArray &text : textsOfValues(passed)) {
-            for (const Diagnostic &each : damageIn(text)) {
-                if (!each.is("hl7-escape"_code) && !each.is("field-as-xml"_code))
-                    m_found += each;
-            }
-        }
+        for (const QByteArray &text : textsOfValues(passed))
+            m_found += withoutMarkupAndEscapes(damageIn(text));
     }
 
     const QByteArray &received()
@@ -264,9 +334,7 @@ private:
 
     OutputSources sources()
     {
-        OutputSources sources = sourcesAtDestination(m_compiled, m_processing, m_message);
-        sources.received += decodedIfBase64(sources.received.first());
-        return sources;
+        return withDecodedContent(sourcesAtDestination(m_compiled, m_processing, m_message));
     }
 
     const CompiledChannel &m_compiled;
@@ -311,6 +379,71 @@ Diagnostics checkReattached(const CompiledChannel &compiled, const ProcessingCon
     if (destination.connector().discards(properties))
         return {};
     return OutgoingCheck(compiled, processing, destination, message, properties).runOnReattached();
+}
+
+Diagnostics checkRouted(const CompiledChannel &compiled, const ProcessingContext &processing,
+                        const ConnectorMessage &message, const RawMessage &routed)
+{
+    const OutputCheck check = checkOfScripts(compiled, [&] {
+        return withDecodedContent(sourcesAtDestination(compiled, processing, message));
+    });
+    QByteArrayList texts = textsOfValues(routed.sourceMap);
+    if (routed.form == ContentForm::Text)
+        texts += routed.content;
+
+    Diagnostics warnings;
+    for (const QByteArray &text : std::as_const(texts)) {
+        Diagnostics known = knownDamageIn(text, message);
+        if (!known.isEmpty() && text == receivedContentOf(compiled, processing, message))
+            known.removeIf(std::not_fn(isRoutedWord));
+        for (const Diagnostic &each : withoutMarkupAndEscapes(check.checkValues(text)) + known) {
+            if (compiled.warningPolicy.check({each}, runOf(message).contentCheck))
+                continue;
+            if (isRoutedWord(each))
+                warnings += each;
+            else if (each.is("undefined-in-output"_code))
+                warnings += diagnostic("routed-damage/word"_code,
+                                       {compiled.config.name, each.arguments.first()});
+            else
+                warnings += diagnostic("routed-damage/own"_code,
+                                       {compiled.config.name, QString::fromUtf8(each.code)});
+        }
+    }
+    return warnings;
+}
+
+Diagnostics checkReply(const CompiledChannel &compiled, const ProcessingContext &processing,
+                       const ConnectorMessage &source,
+                       const std::vector<const ConnectorMessage *> &destinations,
+                       const QByteArray &reply)
+{
+    // A response in the map, or that of a JavaScript Writer, may have been made by a script.
+    const auto sources = [&] {
+        ConnectorMessage received = source;
+        received.responseMap.clear();
+        OutputSources all = withDecodedContent(
+            sourcesAtDestination(compiled, processing, received));
+        for (const ConnectorMessage *row : destinations) {
+            const auto isItsScript = [row](const auto &each) {
+                return each->config().metaDataId == row->metaDataId
+                    && each->properties().hasScriptPayload();
+            };
+            all.marks += runOf(*row).outsideMarks;
+            if (row->response && std::ranges::none_of(compiled.destinations, isItsScript))
+                all.received += row->response->message;
+        }
+        return all;
+    };
+
+    Diagnostics warnings;
+    for (const Diagnostic &each : checkOfScripts(compiled, sources).checkValues(reply)) {
+        if (!each.is("undefined-in-output"_code))
+            continue;
+        const bool isAllowed = compiled.warningPolicy.check({each}).ok();
+        warnings += isAllowed ? each
+                              : diagnostic("undefined-in-reply"_code, {each.arguments.first()});
+    }
+    return warnings;
 }
 
 std::optional<SendResult> resultOfIgnoredNack(const Destination &destination,

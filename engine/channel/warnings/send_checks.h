@@ -26,6 +26,18 @@ Diagnostics checkReattached(const CompiledChannel &compiled, const ProcessingCon
                             const Destination &destination, const ConnectorMessage &message,
                             const PropertyTree &properties);
 
+/// Returns the warnings with which `routed` arrives, for what the script of `message` has damaged
+/// in its content and variables. Its target would take that for something that a sender wrote.
+Diagnostics checkRouted(const CompiledChannel &compiled, const ProcessingContext &processing,
+                        const ConnectorMessage &message, const RawMessage &routed);
+
+/// Returns a warning for each word such as `undefined` that the channel has put into the `reply`
+/// to the sender of `source`.
+Diagnostics checkReply(const CompiledChannel &compiled, const ProcessingContext &processing,
+                       const ConnectorMessage &source,
+                       const std::vector<const ConnectorMessage *> &destinations,
+                       const QByteArray &reply);
+
 /// If `response` is a NACK that has passed as SENT because nothing has validated it, returns what
 /// it says about `message`.
 std::optional<SendResult> resultOfIgnoredNack(const Destination &destination,

@@ -2,6 +2,7 @@
 #include "engine/base/byte_builder.h"
 #include "engine/base/literals.h"
 #include "engine/datatype/delimiter.h"
+#include "engine/datatype/hl7v2/er7_escaping.h"
 #include "engine/datatype/hl7v2/er7_view.h"
 #include "engine/text/xml/part_name.h"
 #include "engine/text/xml/xml_reader.h"
@@ -286,15 +287,9 @@ void Er7Writer::escapeEarlierValue()
 {
     const auto [begin, end] = *std::exchange(m_unescapedValue, std::nullopt);
     const QByteArray after = m_out.view().sliced(end).toByteArray();
-    const QByteArray separator = m_escapeCharacter + 'F' + m_escapeCharacter;
-
-    QByteArray value = m_out.view().sliced(begin, end - begin).toByteArray();
-    const QByteArray lineBreak = isWrappedBase64(value)
-        ? QByteArray()
-        : QByteArray(m_escapeCharacter + ".br" + m_escapeCharacter);
-    value.replace(m_fieldDelimiter, separator).replace("\r\n", "\r").replace('\r', lineBreak);
-    if (m_lineFeeds == LineFeeds::EndSegments)
-        value.replace('\n', lineBreak);
+    const QByteArray value = escapedWithinField(
+        m_out.view().sliced(begin, end - begin).toByteArray(), m_fieldDelimiter, m_escapeCharacter,
+        m_lineFeeds);
 
     m_out.truncate(begin);
     m_out.append(value);
@@ -473,6 +468,18 @@ void adoptDelimitersOf(const QByteArray &xml, Er7Writer &writer)
 }
 
 } // namespace
+
+QByteArray escapedWithinField(QByteArray value, const QByteArray &separator,
+                              const QByteArray &escape, LineFeeds lineFeeds)
+{
+    const QByteArray lineBreak = isWrappedBase64(value) ? QByteArray()
+                                                        : QByteArray(escape + ".br" + escape);
+    value.replace(separator, QByteArray(escape + 'F' + escape));
+    value.replace("\r\n", "\r").replace('\r', lineBreak);
+    if (lineFeeds == LineFeeds::EndSegments)
+        value.replace('\n', lineBreak);
+    return value;
+}
 
 Result<QByteArray> xmlToEr7(const QByteArray &xml, const QByteArray &segmentDelimiter,
                             LineFeeds lineFeeds)

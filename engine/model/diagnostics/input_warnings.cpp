@@ -183,6 +183,16 @@ std::vector<DiagnosticType> inputWarnings()
          .meaning = "A row of a [mapping table](mapping.md) has found no value or no place for "
                     "one.",
          .texts = {{"", "%1"}, {"row", "%1: %2"}}},
+        {.code = "dropped-record",
+         .category = DiagnosticCategory::Message,
+         .level = DiagnosticLevel::Fail,
+         .choice = LevelChoice::Any,
+         .meaning = "A [mapping table](mapping.md) has left out a segment that is in none of the "
+                    "groups of its loop, such as an OBX before the first OBR, or has taken the "
+                    "only row of a file for the header.",
+         .remedy = "Loop over all of those segments instead of their groups, or have the sender "
+                   "add the missing segment or header.",
+         .texts = {{"", "%1"}, {"row", "%1: %2"}}},
         {.code = "irregular-row",
          .category = DiagnosticCategory::Message,
          .level = DiagnosticLevel::Fail,

@@ -46,10 +46,14 @@ std::vector<DiagnosticType> runningScriptRows()
          .level = DiagnosticLevel::Fail,
          .choice = LevelChoice::Any,
          .lifetime = WarningLifetime::Input,
-         .meaning =
-             "A script has routed this message while its own had a warning with the level Fail.",
+         .meaning = "A script has routed this message while its own had a warning with the level "
+                    "Fail, or has damaged what it routed. A word such as `undefined` fails only "
+                    "the destinations that would send it.",
          .remedy = "Correct the cause in that channel, and process its message again.",
-         .texts = {{"", "The channel \"%1\" has made this message from a damaged one (%2)."}}},
+         .texts = {{"", "The channel \"%1\" has made this message from a damaged one (%2)."},
+                   {"own", "A script of the channel \"%1\" has damaged this message (%2)."},
+                   {"word",
+                    "A script of the channel \"%1\" has written “%2” instead of a value."}}},
         {.code = "channel-operation-failed",
          .category = DiagnosticCategory::Message,
          .choice = LevelChoice::Any,
@@ -347,6 +351,16 @@ std::vector<DiagnosticType> deliveryWarningRows()
                    {"attachments",
                     "The response has attachments that its envelope does not include. They are "
                     "not kept."}}},
+        {.code = "undefined-in-reply",
+         .category = DiagnosticCategory::Message,
+         .level = DiagnosticLevel::Fail,
+         .choice = LevelChoice::Any,
+         .reach = WarningReach::Itself,
+         .meaning = "Like `undefined-in-output`, for the reply that a source takes from the "
+                    "response map. The sender gets an error instead, unless a destination or "
+                    "another channel has the message and so could get it twice.",
+         .remedy = "Supply a default in the script that makes the reply, as in `codes[key] || ''`.",
+         .texts = {{"", "The reply to the sender has “%1” instead of a value."}}},
         {.code = "early-acknowledgment",
          .category = DiagnosticCategory::Message,
          .lifetime = WarningLifetime::Message,

@@ -3,6 +3,7 @@
 
 #include "engine/base/budget.h"
 #include "engine/base/literals.h"
+#include "engine/model/message/run_record.h"
 #include "engine/model/values/stored_object.h"
 #include "engine/script/js/java_box.h"
 #include "engine/script/js/native_function.h"
@@ -11,6 +12,7 @@
 #include "engine/script/realm/map_values.h"
 #include "engine/script/realm/run_control.h"
 #include "engine/script/realm/values.h"
+#include "engine/script/undecoded_text.h"
 #include "engine/text/java/java_hash_order.h"
 
 #include <algorithm>
@@ -80,6 +82,20 @@ MapStore storeOf(const Host &host, MapKind kind)
 MapObject *mapObject(JSContext *context, JSValueConst self)
 {
     return static_cast<MapObject *>(JS_GetOpaque2(context, self, mapClass()));
+}
+
+// Returns `value` as a global map holds it. JSON.stringify() writes a kept byte as an escape.
+Value withNoteOfLostBytes(const Value &value, const ConnectorMessage *message)
+{
+    const QString *text = value.get<QString>();
+    const bool isSuspect = text && message
+        && (text->contains(QChar::ReplacementCharacter) || text->contains(u"\\udc"));
+    const bool hasLostBytes = isSuspect
+        && (runOf(*message).outsideMarks.contains(keptBytesMark)
+            || (message->raw && hasKeptBytes(message->raw->data)));
+    if (!hasLostBytes)
+        return value;
+    return std::shared_ptr<const ScriptObject>(std::make_shared<UndecodedText>(value));
 }
 
 // Accesses one map of the current run, including its live values.
@@ -255,7 +271,8 @@ public:
     bool store(const QString &key, const Value &value)
     {
         if (m_store.shared)
-            return storeShared(key, value);
+            return storeShared(key,
+                               withNoteOfLostBytes(value, m_host.run()->context->connectorMessage));
         const auto old = m_store.writable->constFind(key);
         if (!retain(entryMemoryUse(key, value)
                     - (old == m_store.writable->constEnd() ? 0 : entryMemoryUse(key, *old))))

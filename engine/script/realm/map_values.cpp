@@ -9,11 +9,13 @@
 #include "engine/script/realm/java_errors.h"
 #include "engine/script/realm/map_object.h"
 #include "engine/script/realm/method_call.h"
+#include "engine/script/realm/outside_text.h"
 #include "engine/script/realm/realm_visit.h"
 #include "engine/script/realm/response_object.h"
 #include "engine/script/realm/script_program.h"
 #include "engine/script/realm/script_realm.h"
 #include "engine/script/realm/values.h"
+#include "engine/script/undecoded_text.h"
 
 #include <bit>
 
@@ -229,6 +231,11 @@ JSValue mapValueToScript(Host &host, const Value &value, const QString &key)
         if (ScriptContainer::in(stored->content()))
             warnOfStoredContainer(host.run(), key);
         return mapValueToScript(host, stored->data(), key);
+    }
+
+    if (UndecodedText::isIn(value)) {
+        reportLostBytes(host.context());
+        return mapValueToScript(host, LiveObject::dataOf(value), key);
     }
 
     const ScriptContainer *container = ScriptContainer::in(LiveObject::dataOf(value));

@@ -5,6 +5,7 @@
 #include "engine/script/native_guard.h"
 #include "engine/script/realm/host.h"
 #include "engine/script/realm/response_object.h"
+#include "engine/text/kept_bytes.h"
 
 namespace millrace {
 
@@ -74,6 +75,11 @@ void reportOutsideText(JSContext *context, const QByteArray &text)
 {
     if (const HostRun *run = text.isEmpty() ? nullptr : runThatReadsOutsideText(context))
         run->context->readOutsideText(text);
+}
+
+void reportLostBytes(JSContext *context)
+{
+    reportOutsideText(context, escapedBytes("\xff")); // It does not matter which they were.
 }
 
 void reportResultsAsOutsideText(JSContext *context, JSValueConst holder,

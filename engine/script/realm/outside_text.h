@@ -16,6 +16,9 @@ namespace millrace {
 /// Reports `text` to the context of the current run, if there is one.
 void reportOutsideText(JSContext *context, const QByteArray &text);
 
+/// Like reportOutsideText(), for kept bytes that have been replaced by U+FFFD.
+void reportLostBytes(JSContext *context);
+
 /// Replaces the functions of `holder` that have these names with ones that also report the strings
 /// in their results, including those in arrays and responses.
 void reportResultsAsOutsideText(JSContext *context, JSValueConst holder,

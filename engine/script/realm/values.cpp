@@ -14,6 +14,7 @@
 #include "engine/script/js/java_box.h"
 #include "engine/script/native_guard.h"
 #include "engine/script/realm/host.h"
+#include "engine/script/realm/outside_text.h"
 #include "engine/script/realm/response_object.h"
 #include "engine/script/realm/script_realm.h"
 
@@ -201,6 +202,15 @@ private:
         QString result;
         if (!js::toQString(m_context, value, result))
             return std::nullopt;
+
+        // A live object may have brought kept bytes from an earlier message. They end here.
+        if (result.contains(QChar::ReplacementCharacter) && JS_IsString(value)) {
+            QByteArray exact;
+            if (!js::toUtf8(m_context, value, exact))
+                return std::nullopt;
+            if (hasKeptBytes(exact))
+                reportLostBytes(m_context);
+        }
         return Value(result);
     }
 

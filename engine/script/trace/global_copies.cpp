@@ -8,6 +8,7 @@
 #include "engine/script/realm/script_realm.h"
 #include "engine/script/realm/unshared_data.h"
 #include "engine/script/trace/tracing.h"
+#include "engine/script/undecoded_text.h"
 
 namespace millrace {
 
@@ -291,7 +292,9 @@ GlobalCopies::Section GlobalCopies::sectionOf(const ValueStore &real, const QStr
     const ValueMap entries = real.entries();
     for (auto entry = entries.begin(); entry != entries.end(); ++entry) {
         const QString &key = entry.key();
-        if (LiveObject::in(*entry))
+        if (UndecodedText::isIn(*entry))
+            section.plain.insert(key, *entry);
+        else if (LiveObject::in(*entry))
             section.objects[key] = std::make_shared<Original>(*entry,
                                                               MissingKey{function, key}.toString());
         else

@@ -215,6 +215,19 @@ def csv(name, message, output, *failed, **members):
 
 
 @check
+def review_skips_the_header_of_a_file_that_was_stored_whole(box):
+    whole = csv("c", CSV, "", step="1;", template="x", batch=None)
+    box.serve(whole.file(box))
+    box.send_all("c", [CSV, CSV.splitlines()[0], CSV + "3003,K,high\n"])
+
+    step = "for each (var row in msg.row) if (isNaN(row.value)) throw 'No number';"
+    edited = dataclasses.replace(whole, step=step, batch=BY_RECORD).file(box)
+    (report,) = box.json("check-history", "--channel-file", edited, "--json", code=None)
+    counts = {each["field"]: each["count"] for each in report["differences"]}
+    expect((report["checked"], report["unchecked"], counts["source/error"]), (2, 1, 1))
+
+
+@check
 def csv_is_read_as_people_save_it(box):
     recorded = BY_RECORD | {
         "batchScript": "// Millrace expects this header row: " + json.dumps(NAMES)

@@ -6,6 +6,8 @@ import json
 import pathlib
 import socketserver
 import sys
+import urllib.error
+import urllib.request
 import xml.etree.ElementTree as ET
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "support"))
@@ -13,7 +15,7 @@ from driver import Mllp, reserve_port, until
 from harness import QUEUED, SOURCE, check, expect, main
 from repair_channels import chain, destination, outcomes, reprocess, script_writer
 from scripted_peers import Http, Peer, http_sender, reply, with_hl7
-from warning_checks import TCP, codes_of, local_source, tcp_sender
+from warning_checks import HTTP, TCP, codes_of, local_source, tcp_sender
 
 MSH = "MSH|^~\\&|A||B||||ADT^A01|%d|P|2.5\r"
 WARD = "$c('ward', LookupHelper.get('wards', 'A', 'none'));"
@@ -175,6 +177,43 @@ def a_script_cannot_route_damage_past_the_check(box):
     expect(peer.received, [])
     reprocess(box, "--process-again", name="next")
     expect((peer.received, codes_of(box, "next")), ([], [["routed-damage"]]))
+
+
+@check
+def a_damaged_reply_is_withheld_unless_a_receiver_has_the_message(box):
+    peer, answering = Peer(box, Http, reply(200)), Peer(box, Http, reply(200, b"undefined"))
+    damaged = "$r('r', 'dose=' + msg.dose);"
+    made = "$r('r', ResponseFactory.getSentResponse('dose=' + msg.dose));"
+    echo = "$r('r', 'dose=' + msg);"
+    # For each channel: its step, destination, response, request, reply and whether it fails.
+    cases = {
+        "text": (damaged, None, "r", b"a", (500, b""), True),
+        "object": (made, None, "r", b"a", (500, b""), True),
+        "delivered": (damaged, http_sender(peer), "r", b"a", (200, b"dose=undefined"), True),
+        "echo": (echo, None, "r", b"undefined", (200, b"dose=undefined"), False),
+        "relayed": ("1;", http_sender(answering), "d1", b"a", (200, b"undefined"), False),
+    }
+    ports = {name: reserve_port() for name in cases}
+    box.serve(
+        *(
+            box.channel(name, local_source(HTTP, ports[name]), sender, step, {RESPONSE: response})
+            for name, (step, sender, response, *_) in cases.items()
+        )
+    )
+    for name, (*_, body, expected, fails) in cases.items():
+        url = f"http://127.0.0.1:{ports[name]}/"
+        request = urllib.request.Request(url, body, {"Content-Type": "text/plain"})
+        try:
+            answer = urllib.request.urlopen(request)
+        except urllib.error.HTTPError as error:
+            answer = error
+        with answer:
+            expect((name, answer.status, answer.read()), (name, *expected))
+        expect((name, codes_of(box, name)), (name, [["undefined-in-reply"] if fails else []]))
+        expect((name, outcomes(box, name) == ["failed"]), (name, fails))
+
+    reprocess(box, "--process-again", name="delivered")
+    expect(peer.received, [b"a"])
 
 
 def play_lost_route(box, destinations, step, expected):

@@ -150,6 +150,8 @@ SYNTAX = [
     keeps('{"n":{"a":"b"}}', MSG, '{"n":${v}}', '{"a":"b"}'),
     keeps('["a","b"]', value("""['a', 'b'].join('","')"""), '["${v}"]'),
     keeps('{"n":"a",},\n{"m":"a"}\n', MSG, '{"n":"${v}",},\n{"m":"${v}"}\n'),
+    fails("malformed-json", """msg = '{"a": "' + Array(1100000).join('x') + '"b"}';"""),
+    keeps(None, "msg = JSON.stringify({a: Array(1100000).join('x')});"),
     keeps('{"b": "broken}', "msg = msg.replace('a', 'b');", message='{"a": "broken}'),
     mends("<n>A &amp; B &lt;5</n>", MSG, ELEMENT, "A & B <5"),
     mends('<n a="5&quot;"/>', MSG, '<n a="${v}"/>', '5"'),
@@ -250,7 +252,28 @@ NUMBERS = [
     in_json(fails("repeated-json-key", message='{"a":1,"a":2}')),
     in_json(keeps('{"a":1}', message='{"a":1,"a":1}')),
 ]
-CASES = PLACEHOLDERS + WORDS + SYNTAX + HL7 + NUMBERS
+
+HEADER = MSH.replace("\r", "\n")  # As it is in a template, which is read from XML.
+BORN = "PID|1||7||%s||19700101"
+NAMED = BORN % "${v}"
+SENDER = HEADER.replace("|A||", "|%s|")
+FIELDS = [
+    mends(HEADER + BORN % r"Doe\F\Ann", MSG, HEADER + NAMED, "Doe|Ann"),
+    mends(BORN % r"Doe\F\Ann", MSG, NAMED, "Doe|Ann"),
+    in_json(mends(BORN % r"Doe\F\Ann", value("msg.n"), NAMED, '{"n":"Doe|Ann"}')),
+    mends(HEADER + BORN % r"Doe\.br\Ann", MSG, HEADER + NAMED, "Doe\r\nAnn"),
+    mends("MSH#^~!&#a!F!b|c#B", MSG, "MSH#^~!&#${v}#B", "a#b|c"),
+    keeps(BORN % r"Doe^Ann~A&B\T\C", MSG, NAMED, r"Doe^Ann~A&B\T\C"),
+    keeps(HEADER + "PID|1|a|b||\nPV1|1", MSG, HEADER + "PID|1|${v}||\nPV1|1", "a|b"),
+    keeps(HEADER + "PID|1|a|b", MSG, HEADER + "${v}|b", "PID|1|a"),
+    keeps(HEADER + "NTE|1|a|L\rNTE|2|b|L", MSG, HEADER + "NTE|1|${v}|L", "a|L\rNTE|2|b"),
+    keeps(HEADER + "PID|1|a|b|F", MSG, HEADER + "PID|1${v}|F", "|a|b"),
+    keeps(SENDER % "a|LAB", value("msg + '|' + 'LAB'"), SENDER % "${v}"),
+    keeps(SENDER % "A|LAB", value("'A|LAB'"), SENDER % "${v}"),
+    keeps(SENDER % "A|", value("msg.substr(9, 2)"), SENDER % "${v}", MSH),
+    keeps("ROW|a|b|c", MSG, "ROW|${v}|c", "a|b"),
+]
+CASES = PLACEHOLDERS + WORDS + SYNTAX + HL7 + NUMBERS + FIELDS
 
 
 def last_connectors(box, name):
@@ -334,6 +357,96 @@ def a_channel_writer_does_not_make_damage_look_received(box):
     for name in steps:
         box.send(name, MASS.encode() if name == "right" else b"a")
     expect(written(box, "target"), f"{MASS};{MASS};")
+
+
+@check
+def a_script_does_not_make_damage_look_received(box):
+    route = "router.routeMessage('%s', %s);"
+    dose = "'dose=' + {}['x'] + ' n=' + parseInt('x')"
+    variable = "var m = new java.util.HashMap(); m.put('v', 'x' + msg.id);"
+    # For each channel: its step, its target, and what that writes.
+    cases = {
+        "content": (route % ("content2", dose), Case(None), ""),
+        "queued": (route % ("queued2", dose), Case(None, writer=QUEUED), ""),
+        "onward": (route % ("onward2", dose), Case(None, route % ("last", "msg"), "-"), "-"),
+        "unused": (route % ("unused2", dose), Case(None, "msg = msg.substr(0, 4);"), "dose"),
+        "variable": (
+            variable + route % ("variable2", "new RawMessage('a', null, m)"),
+            Case(None, template="${v}"),
+            "",
+        ),
+        "right": (route % ("right2", "'Note: ' + msg"), Case(None), "Note: " + MASS),
+    }
+    box.serve(
+        Case(None).file(box, "last"),
+        *(target.file(box, name + "2") for name, (_, target, _) in cases.items()),
+        *(box.channel(name, step=step) for name, (step, _, _) in cases.items()),
+    )
+    for name, (_, _, output) in cases.items():
+        box.send(name, MASS.encode() if name == "right" else b"a")
+        status = last_connectors(box, name + "2")[1]["status"]
+        expect(
+            (name, written(box, name + "2"), status), (name, output, "Sent" if output else "Error")
+        )
+    expect((written(box, "last"), last_connectors(box, "last")[1]["status"]), ("", "Error"))
+
+    box.run("reprocess", "--channel", "content2", "--all", "--process-again")
+    expect(written(box, "content2"), "")
+
+
+@check
+def a_javascript_writer_does_not_get_a_damaged_variable(box):
+    step = value("'x' + msg.id") + "$c('w', 'right'); $c('o', {a: undefined});"
+    cases = {
+        "$('v')": "",
+        "channelMap.get('v')": "",
+        "$('w')": "right",
+        "(logger.info($('v')), $('w'))": "right",
+        "$('v').replace('undefined', '')": "x",
+        "JSON.stringify($('o'))": "{}",
+    }
+
+    def channel(name, expression):
+        script = f"FileUtil.write('{box.folder / name}/out', false, String({expression}));"
+        (box.folder / name).mkdir()
+        writer = "JavaScript Writer", "JavaScriptDispatcher", {"script": script}
+        return box.channel(name, None, writer, step)
+
+    names = {f"c{number}": expression for number, expression in enumerate(cases)}
+    box.serve(*(channel(*each) for each in names.items()))
+    for name in names:
+        box.send(name, b"a")
+    expect({expression: written(box, name) for name, expression in names.items()}, cases)
+
+
+@check
+def a_later_message_does_not_send_what_is_left_of_invalid_bytes(box):
+    keep = "if (connectorMessage.getMessageId() == 1) $gc('k', %s); else %s"
+    cases = [
+        ("String(msg)", "msg = $gc('k');", ENCODED),
+        ("String(msg)", "1;", "${k}"),
+        ("String(msg)", "{ $gc('k', $gc('k') + msg); }", "${k}"),
+        ("String(msg)", "{ $c('v', $gc('k')); globalChannelMap.remove('k'); }", "$!{v}."),
+        ("[String(msg)]", value("$gc('k')[0]"), "$!{v}."),
+        ("JSON.stringify([String(msg)])", "msg = $gc('k');", ENCODED),
+    ]
+    channels = {}
+    for number, (kept, use, template) in enumerate(cases):
+        case = Case(None, keep % (kept, use), template)
+        channels[f"invalid{number}"] = case, b"M\xfcller", "Error"
+        channels[f"written{number}"] = case, "M\ufffdller".encode(), "Sent"
+    compares = Case(None, keep % ("String(msg)", "msg = String($gc('k') == msg);"))
+    channels["compares"] = compares, b"M\xfcller", "Sent"
+
+    box.serve(*(case.file(box, name) for name, (case, _, _) in channels.items()))
+    with Session(box.data) as session:
+        for name, (_, first, _) in channels.items():
+            session.send(name, first)
+            session.send(name, b"b")
+    expect(
+        {name: last_connectors(box, name)[1]["status"] for name in channels},
+        {name: status for name, (_, _, status) in channels.items()},
+    )
 
 
 @check

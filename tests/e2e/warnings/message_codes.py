@@ -144,6 +144,31 @@ def scripts_have_codes(box):
 
 
 @check
+def a_table_fails_for_a_record_that_it_drops(box):
+    functions = (TESTS / "../engine/authoring/mapping/functions.js").read_text()
+    table = "var MappingTable = {};" + functions + "var format = MappingTable.inbound = "
+    loop = table + """MappingTable.hl7('MSH (OBR (OBX NTE*) (SPM OBX*))');
+        MappingTable.noteValues();
+        format.all(msg, ['OBR', 'OBX']).forEach(function(obx) { format.read(obx, ['OBX.1']); });
+        format.checkGroups('result', ['OBR', 'OBX'], ['OBX', 'OBX.1']);"""
+    specimen = MSH + "OBR|\rOBX|a\rSPM|\rOBX|b\r"
+    titles = table + "MappingTable.csv({header: true, names: []}); format.expectTitles(msg, ['a']);"
+    play(
+        box,
+        [
+            hl7("dropped-record", loop, message=MSH + "OBX|a\rOBR|\rOBX|b\r", output=""),
+            hl7(None, loop, message=MSH + "OBR|\rOBR|\rOBX|b\r"),
+            hl7(None, loop, message=specimen),
+            hl7(
+                "missing-value", loop.replace("['OBR'", "['SPM'"), message=specimen, output=specimen
+            ),
+            Case("dropped-record", titles, message="1,2\n", data_type="DELIMITED", output=""),
+            Case(None, titles, message="a,b\n", data_type="DELIMITED"),
+        ],
+    )
+
+
+@check
 def the_jvm_has_the_algorithm_that_a_script_lacks(box):
     step = (
         "try { msg = java.security.MessageDigest.getInstance(msg).digest().length; } catch (e) {}"

@@ -214,7 +214,7 @@ private Q_SLOTS:
         QCOMPARE(run(u"\ufeffMRN, \"Last Name\"\r\n1,Doe\r\n"_s), uR"({"names":["Doe"]})"_s);
         QCOMPARE(run(u"Results\n\nmrn,last name\n1,Doe\n"_s), uR"({"names":["Doe"]})"_s);
         QVERIFY(sent(u"mrn,last name,x\n1,Doe\n"_s).startsWith("refused"));
-        QVERIFY(run(u"1,Doe\n"_s).startsWith(u"The first row was skipped"));
+        QVERIFY(sent(u"1,Doe\n"_s).startsWith("refused: The first row was skipped"));
 
         PropertyTree channel = inChannel();
         need(splitIntoRows(channel, {u"mrn"_s, u"last name"_s, u"größe"_s}));
@@ -341,7 +341,9 @@ private Q_SLOTS:
         const QString leftOut =
             u": A value is not in the output, because its loop had no item for it."_s;
         QCOMPARE(run(header + u"PID|||||Doe\rOBR|\r"_s), u"column1"_s + leftOut);
-        QCOMPARE(run(header + u"OBX|a\rOBR|\rOBX|b\r"_s), u"column2"_s + leftOut);
+        QCOMPARE(sent(header + u"OBX|a\rOBR|\rOBX|b\r"_s),
+                 "refused: column2: A value is not in the output, because its segment is in no OBR "
+                 "group.");
 
         start("JSON", "HL7V2", header);
         QVERIFY(!drop(copy("last", "PID/PID.5[0]/PID.5.1")));
