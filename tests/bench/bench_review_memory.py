@@ -62,7 +62,7 @@ CASES = {
     ),
     "X12": (
         "EDI/X12",
-        (ISA, "NM1*IL*1*Member {0}*Ann****MI*{0}~", "IEA*1*000000001~"),
+        (ISA, "NM1*IL*1*Member {0}*Ann****MI*{0}~", "IEA*0*000000001~"),
         "for each (var name in msg['NM1']) name['NM1.04']['NM1.04.1'] = '@';",
     ),
     "text": ("RAW", ("", "Line {0} of a report\n", ""), "msg = msg.split('report').join('@');"),

@@ -104,7 +104,7 @@ void PollingSource::run(const std::stop_token &stop)
 void PollingSource::pollOnce(const std::stop_token &stop)
 {
     const ProgressClock::Scope watched(&m_progress);
-    const Result<void> polled = poll(stop);
+    const Result<void> polled = unlessOutOfMemory([&] { return poll(stop); });
     // Stopped means that the channel is stopping, which is not an error.
     const bool hasError = !polled && polled.error().code != ErrorCode::Stopped;
     m_failedAtInput = hasError ? m_state == ConnectionState::Receiving : hasStuckInput();

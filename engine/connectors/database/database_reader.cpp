@@ -260,13 +260,14 @@ Result<void> DatabaseReader::dispatchEach(const RowSource::Rows &rows, const Dis
             && m_source->identifies(row);
         if (canResume && stop.stop_requested())
             break;
-        const Result<QByteArray> xml = formatter.format(row);
+        Result<QByteArray> xml = formatter.format(row);
         if (!xml) {
             if (consumesRows) // Otherwise every poll would report the same rows.
                 logDroppedRows(context(), rows, 1);
             return xml.error();
         }
-        Result<ConnectorMessage> message = dispatchXml(declaration + *xml, dispatch);
+        Result<ConnectorMessage> message = dispatchXml(std::move(xml->prepend(declaration)),
+                                                       dispatch);
         Result<void> done;
         if (!message)
             done = message.error();

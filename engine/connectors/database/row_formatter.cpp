@@ -28,19 +28,21 @@ Result<QByteArray> RowFormatter::format(const ValueObject &row, const QByteArray
         if (value.isNull())
             continue;
         const auto *bytes = value.get<QByteArray>();
-        const QByteArray text = escaper.escaped(bytes ? m_encoding.decode(*bytes)
-                                                      : value.toText().toUtf8());
+        QByteArray text = bytes ? m_encoding.decode(*bytes) : value.toText().toUtf8();
+        text.squeeze(); // The conversion reserves three bytes for each character.
+        text = escaper.escaped(text);
         const QByteArray name = elementName(column);
         children += indent + "    <" + name;
         if (text.isEmpty())
             children += "/>\n";
         else
-            children += '>' + text + "</" + name + ">\n";
+            children.append('>').append(text).append("</" + name + ">\n");
     }
 
     if (children.isEmpty())
         return QByteArray(indent + "<result/>\n");
-    return QByteArray(indent + "<result>\n" + children + indent + "</result>\n");
+    children.prepend(indent + "<result>\n").append(indent + "</result>\n");
+    return children;
 }
 
 // The character classes are NameStartChar and NameChar of XML 1.0, section 2.3.

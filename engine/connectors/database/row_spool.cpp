@@ -13,6 +13,7 @@ namespace millrace {
 namespace {
 
 constexpr qint64 maxSpoolBlockBytes = 4 << 20;
+constexpr qint64 hugeRowBytes = 64 << 20;
 
 enum class SpooledType : quint8 {
     Null,
@@ -82,8 +83,16 @@ Error spoolError(const QString &reason)
 
 Result<void> RowSpool::append(ValueList row)
 {
+    qint64 bytes = 0;
     for (const Value &value : row)
-        m_newestBytes += qint64(sizeof(Value)) + value.memoryUse();
+        bytes += qint64(sizeof(Value)) + value.memoryUse();
+    // Writing and reading a row takes several copies of it, so one that is huge stays here.
+    if (bytes > hugeRowBytes && !m_huge) {
+        m_huge = std::exchange(row, {});
+        bytes = 0;
+    }
+
+    m_newestBytes += bytes;
     m_newest.push_back(std::move(row));
     return m_newest.size() == m_rowsPerBlock || m_newestBytes >= maxSpoolBlockBytes
         ? writeBlock()
@@ -101,6 +110,8 @@ Result<std::optional<ValueList>> RowSpool::take()
         row = std::move(m_oldest.front());
         m_oldest.pop_front();
     }
+    if (row && row->empty() && m_huge)
+        row = std::exchange(m_huge, std::nullopt);
     return row;
 }
 

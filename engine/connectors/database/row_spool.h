@@ -32,6 +32,7 @@ private:
 
     const size_t m_rowsPerBlock;
     const SecretKey m_key = SecretKey::generate();
+    std::optional<ValueList> m_huge; ///< It stands in the file as a row without values.
     std::deque<ValueList> m_oldest; ///< Precede the rows in the file.
     std::deque<ValueList> m_newest; ///< Follow the rows in the file.
     qint64 m_newestBytes = 0;

@@ -168,7 +168,7 @@ RowIdentity RowIdentity::attachment(const ChannelId &channel, MessageId message,
 RowIdentity RowIdentity::wordList(const ChannelId &channel, qint64 block)
 {
     // Raise this when the words change. A list of another format is then not used, but rebuilt.
-    constexpr qint64 format = 2;
+    constexpr qint64 format = 3;
     return RowIdentity('W', {channel}, {block, format});
 }
 

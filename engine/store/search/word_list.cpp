@@ -27,8 +27,6 @@ constexpr qsizetype wordsOffset = warningGroupsOffset + 2;
 // The words that are in the same groups form a line, which four letters from A to P follow. Those
 // are the bits of the groups. Since no word has capitals, a search cannot find anything in them.
 constexpr int groupLetters = 4;
-// A list with Base64 has this word if it marks the fields with it. Those of version 1.6 do not.
-constexpr std::string_view hasFieldMarks = "#marked";
 constexpr std::string_view markOfAnyField = "#any";
 
 // Maps each byte of a word to its lower case, and all others to a space.
@@ -241,7 +239,7 @@ quint16 groupsWithBase64(const QByteArray &list, const QByteArray &mark)
             return groupsWithPart(lines, {.text = word.toByteArray(), .endsWord = true});
         };
     const auto all = qFromLittleEndian<quint16>(list.constData() + base64GroupsOffset);
-    if (all == 0 || mark.isEmpty() || groupsWith(hasFieldMarks) == 0)
+    if (all == 0 || mark.isEmpty())
         return all;
     return groupsWith(mark) | groupsWith(markOfAnyField);
 }
@@ -264,7 +262,7 @@ void WordListBuilder::addContent(int position, ContentType type, const QByteArra
 
     m_hasSkippedBase64 = false;
     addWordsOfContent(position, type, content);
-    if (!m_hasSkippedBase64 || isLeftOut(position) || !addWord(position, hasFieldMarks))
+    if (!m_hasSkippedBase64 || isLeftOut(position))
         return;
     if (std::ranges::contains(fieldContentTypes(), type))
         addValuesBesideBase64(position, shownMessage(type, content));

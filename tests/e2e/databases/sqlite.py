@@ -44,12 +44,14 @@ def logs_a_failed_post_process_step(box, db):
 
 def writes_no_name_of_an_unset_variable(box, db):
     db.fill(2)
-    step = "if (msg.contains('<id>1<')) $c('ack', 7);"
+    step = "if (msg.includes('<id>1<')) $c('ack', 7);"
     marks = db.reader(UNREAD, updateMode=3, update="UPDATE t SET done = ${ack} WHERE id = ${id}")
     asks = db.reader("SELECT id FROM t WHERE id > ${last}")
     box.serve(box.channel("marks", marks, step=step), box.channel("asks", asks))
     until(lambda: db.sql("SELECT done FROM t ORDER BY id") == ["7", "None"], "both updates")
-    until(lambda: "${last} is not set" in box.output("status"), "Needs attention")
+    until(
+        lambda: "could not poll channel=asks" in (box.data / "serve.log").read_text(), "a failure"
+    )
 
 
 def stops_without_loss_or_duplicates(box, db):

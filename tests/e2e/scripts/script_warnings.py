@@ -234,7 +234,7 @@ def an_object_that_has_become_text_is_reported(box):
     box.wait_for("c", sent=1)
     texts = [str(each) for each in box.engine.messages("c")]
     expect(["id undefined" in each for each in texts], [True, False])
-    expect([each.count("was an object") for each in texts], [1, 0])
+    expect([each.count("was an object") for each in texts], [2, 0])  # The error quotes it too.
     expect([each.count("member-of-text") for each in texts], [1, 0])
     assert 'variable "p"' in texts[0] and "object-became-text" in texts[0]
 

@@ -9,7 +9,6 @@ import contextlib
 import csv
 import http.client
 import pathlib
-import resource
 import sys
 import xml.etree.ElementTree as ET
 
@@ -35,13 +34,13 @@ def serve(box, source):
 def serve_file(box, file):
     box.run("settings", "--set", f"messageSizeMegabytes={box.options.megabytes}")
     box.serve(file)
-    resource.prlimit(box.engine.process.pid, resource.RLIMIT_DATA, (2 << 30, 2 << 30))
 
 
 def expect_refusal(box, *texts, errors=1):
     """The texts are searched for, since listing the message would print its content."""
     box.wait_for("a", error=errors, sent=1)
     print(f"     {box.peak_megabytes():.0f} MB at most")
+    assert box.peak_megabytes() < 2000
     for text in texts:
         found = box.output("messages", "--channel", "a", "--csv", "--query", f'error:"{text}"')
         expect(len(list(csv.DictReader(found.splitlines()))), errors)

@@ -79,10 +79,15 @@ private Q_SLOTS:
         KafkaWorker worker(*m_kafka);
         ConnectorConfig &source = worker.pipeline.config.source;
         source.transformer.inbound.name = source.transformer.outbound.name = u"JSON"_s;
+        TransformerConfig &out = worker.pipeline.config.destinations[0].transformer;
+        out.inbound.name = out.outbound.name = u"JSON"_s;
         source.filter.rules = {
             PipelineHarness::script("return !$('tombstone') || $('offset') == 1;")};
+        source.filter.rules[0].className =
+            "com.mirth.connect.plugins.javascriptrule.JavaScriptRule";
         source.transformer.steps = {PipelineHarness::script("msg.id = msg.id || 'none';")};
-        QVERIFY(worker.pipeline.deploy());
+        const Result<void> deployed = worker.pipeline.deploy();
+        QVERIFY2(deployed, deployed ? "" : qPrintable(deployed.error().message));
         QTRY_COMPARE_WITH_TIMEOUT(m_kafka->committed("g", "adt"), 3, pollTimeoutMs);
         QVERIFY(worker.source(1).status == MessageStatus::Filtered);
         QVERIFY(worker.source(1).warnings.isEmpty());
