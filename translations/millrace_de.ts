@@ -1209,8 +1209,8 @@
         <translation>%1 erwartet einen einzigen Wert. Ganze Bedingungen mit „or“ verbinden</translation>
     </message>
     <message>
-        <source>Compare %1 with “is”, or with &lt; or &gt; and one value</source>
-        <translation>%1 mit „is“ vergleichen, oder mit &lt; or &gt; und einem einzigen Wert</translation>
+        <source>Compare %1 with “is”, or with &gt; or &lt; and one value</source>
+        <translation>%1 mit „is“ vergleichen, oder mit &gt; oder &lt; und einem einzigen Wert</translation>
     </message>
     <message>
         <source>Compare %1 with “is” or “is not”</source>

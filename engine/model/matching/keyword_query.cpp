@@ -133,7 +133,7 @@ private:
                     .arg(m_keyword.word()));
         }
         return invalidKeywordValue(
-            (hasOrder ? KeywordQueryTr::tr("Compare %1 with “is”, or with < or > and one value")
+            (hasOrder ? KeywordQueryTr::tr("Compare %1 with “is”, or with > or < and one value")
                       : KeywordQueryTr::tr("Compare %1 with “is” or “is not”"))
                 .arg(m_keyword.word()));
     }

@@ -131,7 +131,7 @@ struct RunRecord
 
     std::vector<KeptPlace> keptPlaces = {};
     /// A keyed digest of the credentials that the content was made with. It is recorded only if a
-    /// variable of the message supplies the server.
+    /// variable of the message supplies the server. guardConfiguredCredentials() appends its own.
     QByteArray credentialsDigest = {};
     /// What this destination has done to the maps. It is recorded when a later run replaces it.
     std::optional<SkippedDestination> contribution = {};

@@ -4,6 +4,7 @@
 import json
 import re
 import shutil
+import time
 import xml.etree.ElementTree as ET
 
 import channels
@@ -52,6 +53,7 @@ class Deployment(Scene):
             self.apply("deploy")
         send_mllp(self.ports, [inputs.admission(self.chance) for _ in self.ports])
         self.receiver.take(self.size)
+        time.sleep(0.5)  # Derby closes its connection if OIE interrupts a queue that is committing.
 
 
 class Site(Scene):
