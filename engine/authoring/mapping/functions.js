@@ -421,7 +421,8 @@ MappingTable.noteValues = function() {
         if (strays[groups] === undefined)
             strays[groups] = count(groups) !== count(groups.slice(-1));
         // A loop over a part of an order, such as ['SPM', 'OBX'], is meant to skip the other OBX.
-        if (strays[groups] && !/^((PID|ORC|OBR),)+\w+$/.test(groups.join()))
+        // In an OUL, the OBX of a specimen come before its OBR.
+        if (strays[groups] && (!/^((PID|ORC|OBR),)+\w+$/.test(groups.join()) || count(['SPM']) > 0))
             MappingTable.inbound.checkRead(row, path);
         else if (strays[groups] && isLeftOut(row, path))
             MappingTable.refuse('dropped-record', 'A value is not in the output, because its segment is in no ' + groups[0] + ' group.');

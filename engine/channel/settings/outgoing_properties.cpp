@@ -518,7 +518,8 @@ Result<void> OutgoingProperties::checkSetting(const Setting &setting,
     return refusedSetting(setting.spec, problem);
 }
 
-// That is so if the channel's author has written the separator, or the message has these fields.
+// That is so if the channel's author has written the separator, if the message has these fields, or
+// if no value of the message has a separator.
 bool OutgoingProperties::isSeveralFields(const Setting &setting, const TemplateScope &scope,
                                          const QByteArray &value, char separator) const
 {
@@ -530,7 +531,21 @@ bool OutgoingProperties::isSeveralFields(const Setting &setting, const TemplateS
     const bool isConfigured = scope.maps.configuration
         && std::ranges::contains(*scope.maps.configuration, QString::fromUtf8(value),
                                  &Value::toText);
-    return isConfigured || m_wording.mayHaveJoined(value, separator)
+    const auto hasItInAValue = [separator](const std::optional<Content> &content) {
+        if (!content)
+            return false;
+        return content->data.startsWith("MSH") ? content->data.contains("\\F\\")
+                                               : content->data.contains(separator);
+    };
+    const auto cameBesideContent = [&](const ValueMap &sourceMap) {
+        return !sourceMap.contains(MapKey::sourceMessageId)
+            && std::ranges::any_of(sourceMap, [&](const Value &each) {
+                   return each.toText().contains(QString::fromUtf8(value));
+               });
+    };
+    const bool mayBeReceived = !scope.message || hasItInAValue(scope.message->raw)
+        || hasItInAValue(scope.message->encoded) || cameBesideContent(scope.message->sourceMap);
+    return !mayBeReceived || isConfigured || m_wording.mayHaveJoined(value, separator)
         || m_configured.value(setting.spec.key).contains(value)
         || (scope.message
             && (hasTheFields(scope.message->raw) || hasTheFields(scope.message->encoded)));
@@ -912,6 +927,14 @@ QString OutgoingProperties::serverOf(const PropertyTree &properties) const
     return QString::fromUtf8(host + ':' + port);
 }
 
+static bool hasVariableNamed(const PropertyTree &settings, const QByteArray &name)
+{
+    return settings.text.contains(QByteArray('{' + name + '}'))
+        || std::ranges::any_of(settings.children, [&name](const PropertyTree &child) {
+               return hasVariableNamed(child, name);
+           });
+}
+
 QStringList OutgoingProperties::keysThatName(const QString &server,
                                              const ValueMap &configuration) const
 {
@@ -933,7 +956,9 @@ QStringList OutgoingProperties::keysThatName(const QString &server,
             : value.section(u'/', 0, 0);
         const bool namesHost = place == server || place == host
             || value.section(u"://"_s, 1) == host;
-        if (literals.contains(entry.key().toUtf8()) && (namesHost || value == port))
+        const QByteArray key = entry.key().toUtf8();
+        if ((literals.contains(key) || hasVariableNamed(m_configured, key))
+            && (namesHost || value == port))
             named += entry.key();
         else if (namesHost)
             others += entry.key();

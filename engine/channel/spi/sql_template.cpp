@@ -85,7 +85,9 @@ Result<ValueList> SqlTemplate::values(const TemplateScope &scope, const Processe
             continue;
         }
         ASSIGN_OR_RETURN(const Traced rendered, trace(parameter, scope));
-        if (rendered && rendered->unresolved.empty())
+        if (rendered && !rendered->unresolved.empty())
+            result.emplace_back(u""_s);
+        else if (rendered)
             result.emplace_back(
                 QString::fromUtf8(rendered->text.constData(), rendered->text.size()));
         else

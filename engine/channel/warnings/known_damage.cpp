@@ -5,6 +5,7 @@
 #include "engine/channel/warnings/channel_wording.h"
 #include "engine/channel/warnings/message_warnings.h"
 #include "engine/datatype/json/json_numbers.h"
+#include "engine/datatype/output_check.h"
 #include "engine/model/message/run_record.h"
 #include "engine/script/undecoded_text.h"
 #include "engine/text/kept_bytes.h"
@@ -172,7 +173,10 @@ Diagnostics knownDamageIn(const QByteArray &output, const ConnectorMessage &mess
             ? !numbersIn(output, damage.signs).isEmpty()
             : damage.warning.is("broken-segment"_code) ? hasWordOf(output, damage.signs)
                                                        : hasOneOf(output, damage.signs);
-        if (hasSign && !hasOneOf(output, damage.intactForms))
+        // Base64 can spell NaN, and JSON has a null of its own.
+        const bool isByChance = hasSign && isRoutedWord(damage.warning)
+            && !suspectMarksIn(output).contains(damage.signs.first());
+        if (hasSign && !isByChance && !hasOneOf(output, damage.intactForms))
             found += damage.warning;
     }
     return found;

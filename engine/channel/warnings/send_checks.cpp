@@ -79,6 +79,15 @@ QByteArrayList sharedTextsOf(const CompiledChannel &compiled)
     return texts;
 }
 
+// An alert may quote a message, and add lines that are no segments.
+bool addsLinesOfText(const OwnWording &wording)
+{
+    static const QRegularExpression line(uR"([\r\n](?![A-Z\d]{3}(\||$))\S)"_s);
+    return std::ranges::any_of(wording.literals, [](const QByteArray &literal) {
+        return QString::fromUtf8(literal).contains(line);
+    });
+}
+
 bool hasEntries(const PropertyTree &properties, QByteArrayView key)
 {
     const PropertyTree *list = properties.find(key);
@@ -285,7 +294,11 @@ private:
     void checkVariablesOfScript()
     {
         const QByteArray &script = m_check.templateText;
-        const auto mayBeHandled = [this](const Diagnostic &each) {
+        const bool parsesNumbers = script.contains("parseFloat") || script.contains("parseInt")
+            || script.contains("Number(");
+        const auto mayBeHandled = [&](const Diagnostic &each) {
+            if (parsesNumbers && each.arguments.contains(u"NaN"))
+                return true;
             if (isRoutedWord(each))
                 return m_compiled.wording.looksFor(each.arguments.last());
             return !each.is("undefined-in-output"_code)
@@ -398,6 +411,8 @@ Diagnostics checkRouted(const CompiledChannel &compiled, const ProcessingContext
             known.removeIf(std::not_fn(isRoutedWord));
         for (const Diagnostic &each : withoutMarkupAndEscapes(check.checkValues(text)) + known) {
             if (compiled.warningPolicy.check({each}, runOf(message).contentCheck))
+                continue;
+            if (each.is("broken-segment"_code) && addsLinesOfText(compiled.wording.own()))
                 continue;
             if (isRoutedWord(each))
                 warnings += each;

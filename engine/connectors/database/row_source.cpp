@@ -23,16 +23,18 @@ public:
 
     Result<Rows> select(const std::stop_token &stop) override
     {
-        // update() takes null instead, since its failure would have the rows sent again and again.
+        // A first query must run with the name of an unset variable, if its messages then set that.
         ASSIGN_OR_RETURN(const auto parameters, m_select.trace(scopeOf(nullptr)));
+        ValueList values;
+        QString unset;
         for (const SqlTemplate::Traced &parameter : parameters) {
+            values.push_back(parameter ? Value(QString::fromUtf8(parameter->text.constData(),
+                                                                 parameter->text.size()))
+                                       : Value());
             if (parameter && !parameter->unresolved.empty())
-                return Error{
-                    ErrorCode::Invalid,
-                    u"The variable %1 is not set"_s.arg(QString::fromUtf8(parameter->text))};
+                unset = values.back().toText();
         }
 
-        ASSIGN_OR_RETURN(const ValueList values, m_select.values(scopeOf(nullptr), {}));
         ASSIGN_OR_RETURN(ScriptDatabase *const database, m_connection.open(m_properties, stop));
         m_connection.interruptOn(m_context.haltToken());
         const auto spool = std::make_shared<RowSpool>(
@@ -40,15 +42,20 @@ public:
                 ? 0
                 : size_t(m_properties.number("fetchSize", 1000)));
         const QByteArray &sql = m_select.statement();
-        auto result = database->scan(
-            QString::fromUtf8(sql.constData(), sql.size()), values,
-            [spool](ValueList row) { return spool->append(std::move(row)); });
+        auto result = database->scan(QString::fromUtf8(sql.constData(), sql.size()), values,
+                                     [&](ValueList row) {
+                                         unset.clear();
+                                         return spool->append(std::move(row));
+                                     });
         if (!result) {
             close();
             return result.error();
         }
         if (result->columns.empty())
             return Error{ErrorCode::Invalid, u"The SQL statement returns no result set"_s};
+        if (!unset.isEmpty())
+            return Error{ErrorCode::Invalid,
+                         u"The query finds nothing, and its variable %1 is not set"_s.arg(unset)};
 
         for (QString &column : result->columns)
             column = column.toLower();

@@ -151,8 +151,11 @@ void warnOfStoredContainer(const HostRun *run, const QString &key)
     if (!run || !run->program || !run->context->warn)
         return;
 
-    // Warnings are logged, and a computed key can come from the message.
     const QByteArray source = run->program->source();
+    if (source.contains("JSON.parse") && source.contains("typeof")) // It is prepared for both.
+        return;
+
+    // Warnings are logged, and a computed key can come from the message.
     const bool isLiteral = source.contains(u"'%1'"_s.arg(key).toUtf8())
         || source.contains(u"\"%1\""_s.arg(key).toUtf8());
     run->context->warn(isLiteral ? diagnostic("object-became-text"_code, {key})

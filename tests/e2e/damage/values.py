@@ -271,6 +271,7 @@ FIELDS = [
     keeps(SENDER % "a|LAB", value("msg + '|' + 'LAB'"), SENDER % "${v}"),
     keeps(SENDER % "A|LAB", value("'A|LAB'"), SENDER % "${v}"),
     keeps(SENDER % "A|", value("msg.substr(9, 2)"), SENDER % "${v}", MSH),
+    keeps(SENDER % "a|a", value("[msg, msg].join(String.fromCharCode(124))"), SENDER % "${v}"),
     keeps("ROW|a|b|c", MSG, "ROW|${v}|c", "a|b"),
 ]
 CASES = PLACEHOLDERS + WORDS + SYNTAX + HL7 + NUMBERS + FIELDS
@@ -375,6 +376,11 @@ def a_script_does_not_make_damage_look_received(box):
             Case(None, template="${v}"),
             "",
         ),
+        "json": (
+            route % ("json2", "'a|' + null + '|b'"),
+            Case(None, "msg = JSON.stringify({x: null});"),
+            '{"x":null}',
+        ),
         "right": (route % ("right2", "'Note: ' + msg"), Case(None), "Note: " + MASS),
     }
     box.serve(
@@ -396,7 +402,9 @@ def a_script_does_not_make_damage_look_received(box):
 
 @check
 def a_javascript_writer_does_not_get_a_damaged_variable(box):
-    step = value("'x' + msg.id") + "$c('w', 'right'); $c('o', {a: undefined});"
+    step = (
+        value("'x' + msg.id") + "$c('w', 'right'); $c('n', String(0 / 0)); $c('o', {a: undefined});"
+    )
     cases = {
         "$('v')": "",
         "channelMap.get('v')": "",
@@ -404,6 +412,7 @@ def a_javascript_writer_does_not_get_a_damaged_variable(box):
         "(logger.info($('v')), $('w'))": "right",
         "$('v').replace('undefined', '')": "x",
         "JSON.stringify($('o'))": "{}",
+        "parseFloat($('n')) || 0": "0",
     }
 
     def channel(name, expression):

@@ -47,8 +47,11 @@ def writes_no_name_of_an_unset_variable(box, db):
     step = "if (msg.includes('<id>1<')) $c('ack', 7);"
     marks = db.reader(UNREAD, updateMode=3, update="UPDATE t SET done = ${ack} WHERE id = ${id}")
     asks = db.reader("SELECT id FROM t WHERE id > ${last}")
-    box.serve(box.channel("marks", marks, step=step), box.channel("asks", asks))
-    until(lambda: db.sql("SELECT done FROM t ORDER BY id") == ["7", "None"], "both updates")
+    resumes = db.reader("SELECT id FROM t WHERE 'n' || id > ${last}")
+    first = box.channel("resumes", resumes, step="$gc('last', 'n2');")
+    box.serve(box.channel("marks", marks, step=step), box.channel("asks", asks), first)
+    until(lambda: db.sql("SELECT done FROM t ORDER BY id") == ["7", ""], "both updates")
+    box.wait_for("resumes", received=2)
     until(
         lambda: "could not poll channel=asks" in (box.data / "serve.log").read_text(), "a failure"
     )

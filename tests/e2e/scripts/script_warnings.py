@@ -240,6 +240,22 @@ def an_object_that_has_become_text_is_reported(box):
 
 
 @check
+def a_script_may_be_prepared_for_an_object_that_has_become_text(box):
+    def channel(script):
+        settings = {"script": script, "queueEnabled": True}
+        writer = "JavaScript Writer", "JavaScriptDispatcher", settings
+        return box.channel("c", None, writer, "$c('p', {id: 7});")
+
+    box.serve(channel("return QUEUED;"))
+    box.send("c", b"read back")
+    box.serve(
+        channel("var p = $c('p'); return 'id ' + (typeof p == 'string' ? JSON.parse(p) : p).id;")
+    )
+    box.wait_for("c", sent=1, error=0)
+    assert "id 7" in str(box.engine.messages("c"))
+
+
+@check
 def properties_of_a_shared_date_are_reported(box):
     for value in "new Date()", "new Response('a')":
         for change, count in ("v.mark = 1;", 1), ("", 0):
