@@ -166,6 +166,8 @@ bool Codec<QString>::decode(const QJsonValue &json, QString &value, Conversion &
 template<>
 QJsonValue Codec<QByteArray>::encode(const QByteArray &value, Conversion &)
 {
+    if (std::ranges::all_of(value, [](char byte) { return uchar(byte) < 0x80; }))
+        return QLatin1StringView(value);
     if (const QString text = QString::fromUtf8(value); survivesUtf8(text) && text.toUtf8() == value)
         return text;
     return QJsonObject{{u"base64"_s, QString::fromLatin1(value.toBase64())}};
@@ -403,6 +405,99 @@ bool Codec<DeferredContent>::decode(const QJsonValue &json, DeferredContent &val
     const bool isValid = Codec<Content>::decode(json, content, conversion);
     value = std::make_shared<std::function<Content()>>([content] { return content; });
     return isValid;
+}
+
+namespace {
+
+void appendTree(const PropertyTree &tree, QJsonArray &array, Conversion &conversion)
+{
+    const auto append = [&](const QByteArray &bytes) {
+        array.append(Codec<QByteArray>::encode(bytes, conversion));
+    };
+    append(tree.name);
+    append(tree.text);
+    array.append(qint64(tree.attributes.size()));
+    for (const auto &[name, value] : tree.attributes) {
+        append(name);
+        append(value);
+    }
+    array.append(qint64(tree.children.size()));
+    for (const PropertyTree &child : tree.children)
+        appendTree(child, array, conversion);
+}
+
+// The inverse of appendTree().
+class TreeReader
+{
+public:
+    TreeReader(const QJsonArray &array, Conversion &conversion)
+        : m_array(array), m_conversion(conversion)
+    {}
+
+    bool readAll(PropertyTree &tree)
+    {
+        const bool isValid = read(tree, 0)
+            && (m_next == m_array.size() || m_conversion.fail(u"expected the end of the tree"_s));
+        return isValid || m_conversion.failAt(m_next - 1);
+    }
+
+private:
+    bool read(PropertyTree &tree, int depth)
+    {
+        constexpr int maxDepth = 500; // Beyond that of any file, and within the stack.
+        if (depth > maxDepth)
+            return m_conversion.fail(u"elements are nested deeper than %1"_s.arg(maxDepth));
+        const auto readAttribute = [this](auto &each) {
+            return read(each.first) && read(each.second);
+        };
+        const auto readChild = [this, depth](PropertyTree &each) { return read(each, depth + 1); };
+        return read(tree.name) && read(tree.text) && readList(tree.attributes, readAttribute)
+            && readList(tree.children, readChild);
+    }
+
+    bool read(QByteArray &bytes)
+    {
+        return Codec<QByteArray>::decode(m_array.at(m_next++), bytes, m_conversion);
+    }
+
+    template<typename T, typename Read>
+    bool readList(std::vector<T> &list, Read readItem)
+    {
+        const qint64 count = m_array.at(m_next++).toInteger(-1);
+        if (count < 0)
+            return m_conversion.fail(u"expected a number of items"_s);
+        list.clear();
+        while (std::ssize(list) < count) {
+            if (!readItem(list.emplace_back()))
+                return false;
+        }
+        list.shrink_to_fit();
+        return true;
+    }
+
+    const QJsonArray m_array;
+    Conversion &m_conversion;
+    qsizetype m_next = 0;
+};
+
+} // namespace
+
+// One flat array, because a site has millions of elements, and Qt allocates for each container.
+template<>
+QJsonValue Codec<PropertyTree>::encode(const PropertyTree &value, Conversion &conversion)
+{
+    QJsonArray array;
+    appendTree(value, array, conversion);
+    return array;
+}
+
+template<>
+bool Codec<PropertyTree>::decode(const QJsonValue &json, PropertyTree &value,
+                                 Conversion &conversion)
+{
+    if (!json.isArray())
+        return conversion.fail(u"expected an array"_s);
+    return TreeReader(json.toArray(), conversion).readAll(value);
 }
 
 using SharedTree = std::shared_ptr<const PropertyTree>;

@@ -34,6 +34,7 @@ MILLRACE_RPC_SCALAR(Value);
 MILLRACE_RPC_SCALAR(Blob);
 MILLRACE_RPC_SCALAR(SideEffects);
 MILLRACE_RPC_SCALAR(DeferredContent);
+MILLRACE_RPC_SCALAR(PropertyTree);
 MILLRACE_RPC_SCALAR(std::shared_ptr<const PropertyTree>);
 MILLRACE_RPC_SCALAR(std::shared_ptr<const MessageTrail>);
 MILLRACE_RPC_SCALAR(std::shared_ptr<const RunRecord>);

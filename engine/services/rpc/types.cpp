@@ -368,7 +368,6 @@ STRUCT(ChannelSnapshot, id, name, description, revision, deployedRevision, chang
        needsReview, state, storageMode, problem, deployedDate, lastMessageDate, statistics,
        connectors, storageProblem, waitingFor, lastModified, hasSourceQueue, areStatisticsKnown,
        isRevertedToDeployed);
-STRUCT(PropertyTree, name, attributes, text, children);
 STRUCT(ScriptElement, className, name, sequenceNumber, enabled, ruleOperator, properties);
 STRUCT(DataTypeConfig, name, properties);
 STRUCT(TransformerConfig, steps, inbound, outbound, inboundTemplate, outboundTemplate);

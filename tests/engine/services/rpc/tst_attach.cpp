@@ -139,6 +139,33 @@ private Q_SLOTS:
         QCOMPARE(transmitted(properties), properties);
     }
 
+    void treesAreUnchanged()
+    {
+        const PropertyTree leaf{"b", {}, "0\xff\n", {}};
+        const PropertyTree tree{"a", {{"x", "1"}, {"", "\xC3\xA4"}}, " ", {leaf, {}, leaf}};
+        QVERIFY(transmitted(tree) == tree);
+        QVERIFY(transmitted(PropertyTree{"c", {}, {}, {tree, leaf}}).children[0] == tree);
+    }
+
+    void malformedTreesAreRefused()
+    {
+        const auto problem = [](const QByteArray &json) {
+            const References none;
+            Conversion conversion{none};
+            PropertyTree tree;
+            const QJsonArray array = QJsonDocument::fromJson('[' + json + ']').array();
+            return Codec<PropertyTree>::decode(array, tree, conversion)
+                ? QString()
+                : conversion.error().message;
+        };
+        QCOMPARE(problem(R"("a", "", 0, 0)"), QString());
+        QCOMPARE(problem(R"("a", "", -1, 0)"), u"[2]: expected a number of items"_s);
+        QCOMPARE(problem(R"("a", "", 0, 9000000000)"), u"[4]: expected a string or Base64 bytes"_s);
+        QVERIFY(problem(R"("a", "", 0, 0, "b")").endsWith(u"expected the end of the tree"));
+        QVERIFY(problem(QByteArray(R"("a", "", 0, 1, )").repeated(100'000) + '0')
+                    .contains(u"nested deeper"));
+    }
+
     void errorsSayWhere()
     {
         const TestWorkspace workspace;
