@@ -49,7 +49,6 @@ public:
             EngineOptions options;
             options.dataDir = folder;
             m_engine = Engine::open(options).value();
-            millrace::test::trackEngine(*m_engine);
             m_window.emplace(m_engine->services());
         } else {
             m_remote.emplace([socket] { return rpc::Transport::toSocket(socket); });

@@ -11,6 +11,8 @@
 #include <QJsonObject>
 #include <QRegularExpression>
 
+#include <deque>
+
 #include <set>
 
 namespace millrace::commands {
@@ -80,12 +82,18 @@ std::vector<FoundProblem> checkWorkspace(const OpenedWorkspace &workspace,
     const std::vector<ChannelSnapshot> snapshots = service.snapshots();
     std::vector<CheckedChannel> checked;
     checked.push_back({{}, {}, service.checkWorkspace().result()});
+    // Enough to keep the engine's workers busy, without a copy of every channel in their queue.
+    constexpr size_t checksAtOnce = 8;
+    std::deque<QFuture<std::vector<ChannelProblem>>> running;
+    auto next = channels.begin();
     for (const ChannelConfig &channel : channels) {
+        while (next != channels.end() && running.size() < checksAtOnce)
+            running.push_back(service.checkChannel(*next++));
         const auto snapshot = std::ranges::find(snapshots, channel.id, &ChannelSnapshot::id);
         const bool hasMessages = !workspace.project && snapshot != snapshots.end()
             && hasReceivedMessages(*snapshot);
-        checked.push_back(
-            {channel.id, channel.name, service.checkChannel(channel).result(), hasMessages});
+        checked.push_back({channel.id, channel.name, running.front().result(), hasMessages});
+        running.pop_front();
     }
 
     std::vector<FoundProblem> found;

@@ -326,8 +326,7 @@ void ProblemList::checkNext()
                       });
             continue;
         }
-        const auto hasId = [&id](const auto &document) { return document->id() == id; };
-        if (m_scope == Scope::OpenChannels && std::ranges::none_of(m_documents.all(), hasId))
+        if (m_scope == Scope::OpenChannels && !isOpen(id))
             continue;
         const auto found = m_entries.find(id);
         const std::optional<ChannelConfig> channel = found == m_entries.end() ? std::nullopt
@@ -343,6 +342,14 @@ void ProblemList::checkNext()
                 checkNext();
             });
     }
+    if (!m_isChecking && m_ungroupedResults > 0)
+        regroup();
+}
+
+bool ProblemList::isOpen(const ChannelId &id) const
+{
+    return std::ranges::any_of(m_documents.all(),
+                               [&id](const auto &document) { return document->id() == id; });
 }
 
 void ProblemList::take(const ChannelId &id, int round, const std::vector<ChannelProblem> &problems)
@@ -358,24 +365,37 @@ void ProblemList::take(const ChannelId &id, int round, const std::vector<Channel
     if (std::exchange(found->second.isSaveUnchecked, false))
         found->second.hadConflict = false;
     found->second.hadConflict |= hasConflict;
-    if (hasChanged)
-        regroup();
+    if (hasChanged) {
+        // Grouping reads all channels, so a pass over a large site updates the panel in steps.
+        constexpr size_t steps = 20;
+        listProblems(found->second);
+        if (++m_ungroupedResults >= m_entries.size() / steps || isOpen(id))
+            regroup();
+    }
     Q_EMIT changed(id);
     if (affectsOthers)
         checkAll();
 }
 
+void ProblemList::listProblems(Entry &entry)
+{
+    entry.all = entry.problems;
+    entry.all.append_range(entry.unreachable);
+    std::erase_if(entry.all, isWorkspaceWarning);
+}
+
 // Updates everything that follows from the results, before it emits any signal.
 void ProblemList::regroup()
 {
+    m_ungroupedResults = 0;
     std::vector<CheckedChannel> checked;
     checked.push_back({{}, {}, m_checkedWorkspace});
     for (auto &[id, entry] : m_entries) {
-        entry.all = entry.problems;
-        entry.all.insert(entry.all.end(), entry.unreachable.begin(), entry.unreachable.end());
-        if (!entry.all.empty())
-            checked.push_back({id, entry.name, entry.all, entry.hasMessages});
-        std::erase_if(entry.all, isWorkspaceWarning);
+        listProblems(entry);
+        if (entry.problems.empty() && entry.unreachable.empty())
+            continue;
+        checked.push_back({id, entry.name, entry.problems, entry.hasMessages});
+        checked.back().problems.append_range(entry.unreachable);
     }
 
     const std::vector<ProblemGroup> groups = groupProblems(std::move(checked));

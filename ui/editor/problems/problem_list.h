@@ -120,7 +120,9 @@ private:
     void check(const ChannelId &id, Turn turn);
     void checkNext();
     void take(const ChannelId &id, int round, const std::vector<ChannelProblem> &problems);
+    static void listProblems(Entry &entry);
     void regroup();
+    bool isOpen(const ChannelId &id) const;
     /// Returns the edited channel if it is open, and otherwise the saved one.
     std::optional<ChannelConfig> config(const ChannelId &id) const;
 
@@ -135,6 +137,7 @@ private:
     std::set<ChannelId> m_edited; ///< Waiting for m_editTimer.
     QTimer m_editTimer{this};
     bool m_isChecking = false;
+    size_t m_ungroupedResults = 0; ///< Those that m_groups does not have yet.
     int m_destinationChecks = 0;
     Count m_count;
 };

@@ -43,6 +43,7 @@ private Q_SLOTS:
     void init();
     void cleanup();
     void savedChannelsAreChecked();
+    void aLargeSiteIsListedInSteps();
     void aSaveChecksOthersOnlyForConflicts();
     void aSaveUpdatesWarningsAboutItsVariables();
     void listsSharedProblemsOnce();
@@ -272,6 +273,20 @@ void tst_Problems::savedChannelsAreChecked()
     QVERIFY(waitForIdle());
     QCOMPARE(m_list->count().errors, 0);
     QVERIFY(m_list->problemsOf(gone).empty());
+}
+
+void tst_Problems::aLargeSiteIsListedInSteps()
+{
+    constexpr int count = 61;
+    m_list.reset();
+    for (int number = 0; number < count; ++number)
+        save(u"Bad %1"_s.arg(number), deployScript("("));
+    ProblemList list(m_workspace->engine().channels(), m_workspace->engine().configuration(),
+                     *m_documents);
+    QSignalSpy counts(&list, &ProblemList::countChanged);
+    QVERIFY(waitForIdle());
+    QCOMPARE(list.count().errors, count);
+    QVERIFY(counts.count() > 1 && counts.count() < count / 2);
 }
 
 void tst_Problems::checksUnsavedEdits()
