@@ -49,9 +49,9 @@ FoundValues valuesOfEr7(const QByteArray &content, const std::vector<FieldRange>
         if (end == first)
             return;
         const FieldPath &at = first->path;
-        QString path = u"%1-%2"_s.arg(at.segment).arg(at.field);
+        QString path = at.segment + u'-' + QString::number(at.field);
         if (component > 0)
-            path += u".%1"_s.arg(component);
+            path += u'.' + QString::number(component);
         const QString value = QString::fromUtf8(
             QByteArrayView(content).sliced(first->start, (end - 1)->end - first->start));
         if (found.typeName.isEmpty() && path == found.typePath)
@@ -172,13 +172,8 @@ bool FieldCounter::add(const QByteArray &content)
 
     Type &type = m_types[{found->typeName, found->typePath}];
     ++type.messages;
-    struct InMessage
-    {
-        QSet<QString> values;
-        QHash<int, int> repetitions; // By occurrence of the segment.
-    };
-
-    QHash<const Field *, InMessage> seen;
+    QSet<std::pair<const Field *, QStringView>> seen;
+    seen.reserve(std::ssize(found->values));
     for (const FoundValue &each : found->values) {
         const auto [entry, isNew] = type.fields.try_emplace(each.path);
         Field &field = entry->second;
@@ -192,16 +187,17 @@ bool FieldCounter::add(const QByteArray &content)
             statistic.path = each.path;
             statistic.minLength = length;
         }
-        InMessage &inMessage = seen[&field];
-        statistic.filled += inMessage.values.isEmpty() ? 1 : 0;
+        const bool isFirst = std::exchange(field.lastMessage, type.messages) != type.messages;
+        if (std::exchange(field.occurrence, each.occurrence) != each.occurrence || isFirst)
+            field.repetitions = 0;
+        statistic.filled += isFirst ? 1 : 0;
         statistic.minLength = std::min(statistic.minLength, length);
         statistic.maxLength = std::max(statistic.maxLength, length);
-        statistic.maxRepetitions = std::max(statistic.maxRepetitions,
-                                            ++inMessage.repetitions[each.occurrence]);
-        if (!inMessage.values.contains(each.value)) {
-            inMessage.values.insert(each.value);
+        statistic.maxRepetitions = std::max(statistic.maxRepetitions, ++field.repetitions);
+        const qsizetype known = seen.size();
+        seen.insert({&field, each.value});
+        if (seen.size() > known)
             countValue(field, each.value);
-        }
     }
     return true;
 }

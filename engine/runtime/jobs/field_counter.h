@@ -31,6 +31,9 @@ private:
         FieldStatistic statistic;
         std::array<int, 3> place = {}; ///< Sorts the fields of a type.
         QHash<QString, qint64> values;
+        qint64 lastMessage = 0; ///< The last one with a value, as Type::messages counts them.
+        int repetitions = 0; ///< In that message's latest segment with a value.
+        int occurrence = 0; ///< Of that segment.
     };
     struct Type
     {
