@@ -29,12 +29,13 @@ class Deployment(Scene):
     def set_up(self):
         self.ports, self.receiver = [reserve_port() for _ in range(self.size)], Receiver(self)
         self.ids = [f"relay{number}" for number in range(self.size)]
-        self.deploy(
-            *(
-                channels.site_channels(self, "relay", port, self.receiver, number)[0]
-                for number, port in enumerate(self.ports)
-            )
-        )
+        files = [
+            channels.site_channels(self, "relay", port, self.receiver, number)[0]
+            for number, port in enumerate(self.ports)
+        ]
+        for file in files:  # Derby closes its connection if OIE interrupts a queue that reads.
+            file.write_text(file.read_text().replace("<queueEnabled>true", "<queueEnabled>false"))
+        self.deploy(*files)
 
     def apply(self, action):
         if self.oie:
@@ -53,7 +54,7 @@ class Deployment(Scene):
             self.apply("deploy")
         send_mllp(self.ports, [inputs.admission(self.chance) for _ in self.ports])
         self.receiver.take(self.size)
-        time.sleep(0.5)  # Derby closes its connection if OIE interrupts a queue that is committing.
+        time.sleep(0.2)  # OIE commits the status after the receiver has answered.
 
 
 class Site(Scene):
