@@ -40,7 +40,8 @@ bool isStillToBeSent(const ConnectorMessage &row)
 
 void AwaitedInputs::holdUndelivered()
 {
-    for (const AwaitedInput &earlier : held())
+    const std::vector<AwaitedInput> heldAtStop = held();
+    for (const AwaitedInput &earlier : heldAtStop)
         release(earlier);
     if (!m_compiled.storage.messageRecovery || !m_compiled.source->awaitsDelivery())
         return;
@@ -59,7 +60,13 @@ void AwaitedInputs::holdUndelivered()
     if (const Result<void> done = holdAll(); !done) {
         Log::warning("channel", u"Messages that another engine has taken over may be repeated"_s,
                      {{"channel", m_compiled.config.name}, Log::reason(done.error())});
+        return;
     }
+
+    // A user has taken these out of the queues meanwhile, so the source must not read them anew.
+    const std::lock_guard lock(m_mutex);
+    for (const AwaitedInput &earlier : heldAtStop)
+        m_held.try_emplace(earlier.key(), AwaitedInput{earlier.sourceMap});
 }
 
 // The source cannot wait for a destination that is disabled or has lost its queue.
@@ -144,9 +151,11 @@ QString AwaitedInputs::problem() const
 {
     const Clock::time_point longAgo = Clock::now() - awaitedPatience;
     const std::lock_guard lock(m_mutex);
-    if (!m_held.empty() && m_heldSince < longAgo) {
+    const auto first = std::ranges::find_if(
+        m_held, [](const auto &entry) { return !entry.second.messages.empty(); });
+    if (first != m_held.end() && m_heldSince < longAgo) {
         return u"Message %1 is not sent until the source runs and is connected, because another "
-               "engine may have taken it over."_s.arg(m_held.begin()->second.messages.front());
+               "engine may have taken it over."_s.arg(first->second.messages.front());
     }
 
     const auto count = std::ranges::count_if(

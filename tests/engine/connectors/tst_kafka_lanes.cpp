@@ -62,6 +62,24 @@ private Q_SLOTS:
         QVERIFY(archived.waitFor(2));
     }
 
+    void aRecordThatIsDeletedWhileStoppedIsNotReadAgain()
+    {
+        MockKafka kafka;
+        kafka.createTopic("adt");
+        kafka.put("adt", {"stuck", "next"});
+        KafkaWorker worker(kafka, shortSession);
+        QVERIFY(worker.pipeline.deploy());
+        QVERIFY(worker.refusals.waitForAtLeast(1));
+        worker.pipeline.channel().stop();
+
+        QVERIFY(worker.pipeline.store().removeMessages({worker.pipeline.config.id, {1}}));
+        worker.pipeline.channel().invalidateQueues();
+        worker.refusesStuck = false;
+        QVERIFY(worker.pipeline.channel().start());
+        QTRY_COMPARE_WITH_TIMEOUT(kafka.committed("g", "adt"), 2, pollTimeoutMs);
+        QCOMPARE(worker.delivered(), "next");
+    }
+
     // This listener has committed them itself, so no other has them.
     void aBacklogFromBeforeWaitForDeliveryIsNotWithdrawn()
     {
