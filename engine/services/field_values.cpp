@@ -4,6 +4,7 @@
 #include "engine/authoring/content/field_comparison.h"
 #include "engine/base/literals.h"
 #include "engine/model/matching/credential_fields.h"
+#include "engine/model/matching/field_condition.h"
 #include "engine/model/matching/field_stage.h"
 #include "engine/model/matching/list_columns.h"
 #include "engine/model/secrets/credentials.h"
@@ -118,7 +119,9 @@ public:
 
         std::set<int> starts;
         for (const auto &value : m_words ? m_words->passingValues(stage.content, outline) : all) {
-            if (m_words || m_pattern.match(value.value).hasMatch())
+            const auto decoded = decodedHl7Value(value.value, *m_selector, stage.content);
+            if (m_words || value.value.contains(m_pattern)
+                || (decoded && decoded->contains(m_pattern)))
                 starts.insert(value.start);
         }
         for (const FieldSelector::Selected &value : all) {

@@ -70,6 +70,13 @@ bool matchesLeadingPart(QString text, const QRegularExpression &pattern)
     return whole.contains(pattern);
 }
 
+const QString usualMarks = uR"(|^~\&)"_s;
+
+bool hasHl7Escapes(QByteArrayView content)
+{
+    return !content.trimmed().startsWith("ISA") && content.contains("MSH");
+}
+
 // `marks` are MSH-1 and MSH-2.
 QString withoutFieldEscapes(const QString &text, const QString &marks)
 {
@@ -229,7 +236,7 @@ private:
     void addFields(const std::vector<FieldRange> &fields)
     {
         const QString &segment = m_condition.field().field().segment;
-        m_isEscaped = !m_content.trimmed().startsWith("ISA") && m_content.contains("MSH");
+        m_isEscaped = hasHl7Escapes(m_content);
         if (fields.size() > 1 && fields[0].path.field == 1 && fields[1].path.field == 2
             && QStringList{u"MSH"_s, u"FHS"_s, u"BHS"_s}.contains(fields[0].path.segment))
             m_marks = hl7ValueAt(m_content, fields[0]) + hl7ValueAt(m_content, fields[1]);
@@ -458,7 +465,7 @@ private:
     const QByteArrayView m_content;
     std::vector<Node> m_nodes;
     bool m_isEscaped = false;
-    QString m_marks = uR"(|^~\&)"_s;
+    QString m_marks = usualMarks;
 };
 
 // Also puts the field of `comparison` into its usual spelling.
@@ -538,6 +545,21 @@ QStringList FieldCondition::requiredTexts() const
     const bool needsText = isPositive && field().syntax() == FieldSelector::Syntax::Hl7
         && !comparison.texts().contains(QString());
     return needsText ? comparison.texts() : QStringList();
+}
+
+std::optional<QString> decodedHl7Value(const QString &value, const FieldSelector &field,
+                                       QByteArrayView content)
+{
+    if (field.syntax() != FieldSelector::Syntax::Hl7)
+        return std::nullopt;
+    constexpr qsizetype nameSize = 3;
+    const QByteArrayView text = content.trimmed();
+    const bool hasHeader = text.size() >= nameSize + usualMarks.size()
+        && (text.startsWith("MSH") || text.startsWith("FHS") || text.startsWith("BHS"));
+    const QString marks = hasHeader ? QString::fromLatin1(text.sliced(nameSize, usualMarks.size()))
+                                    : usualMarks;
+    const QString decoded = withoutFieldEscapes(value, marks);
+    return decoded != value && hasHl7Escapes(content) ? std::optional(decoded) : std::nullopt;
 }
 
 bool FieldCondition::holds(QByteArrayView content, const Outline &outline) const

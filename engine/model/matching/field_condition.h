@@ -55,4 +55,9 @@ private:
     std::vector<Test> m_where; ///< The outermost comes first.
 };
 
+/// Returns `value`, which `field` has selected in `content`, with its HL7 escapes decoded as in a
+/// rule. Returns nothing if it has none. Thread-safe.
+std::optional<QString> decodedHl7Value(const QString &value, const FieldSelector &field,
+                                       QByteArrayView content);
+
 } // namespace millrace

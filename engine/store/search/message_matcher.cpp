@@ -365,6 +365,11 @@ Result<bool> MessageMatcher::Text::isInField(const QByteArray &content,
         if (const Result<bool> found = isFound(pattern, condition.text, selected.value);
             !found || *found)
             return found;
+        const std::optional<QString> decoded = decodedHl7Value(selected.value, *field, content);
+        if (!decoded)
+            continue;
+        if (const Result<bool> found = isFound(pattern, condition.text, *decoded); !found || *found)
+            return found;
     }
     if (outline.isTruncated)
         return tooLarge();

@@ -278,6 +278,27 @@ def text_is_decoded(box):
 
 
 @check
+def a_pattern_sees_the_decoded_field(box):
+    found = store(
+        box,
+        {
+            "escaped": hl7(pid("1", "A\\T\\B^Ann")),
+            "own": "MSH|^~!&|A|B|C|D|20260102||ADT^A08|1|P|2.5\r" + pid("2", "A!T!B^Ann"),
+            "other": hl7(pid("3", "A\\F\\B^Ann")),
+        },
+    )
+    expect_all(
+        found,
+        {
+            'PID-5.1~"^A&B"': "escaped own",
+            'PID-5.1~"^A.B$"': "escaped own other",
+            'PID-5.1!~"^A&B$"': "other",
+            'any PID-5.1 matches "^A&B$"': "escaped own",
+        },
+    )
+
+
+@check
 def text_skips_base64_and_fields_do_not(box):
     letters = base64.b64encode(random.Random(1).randbytes(1500)).decode()
     document = letters[:1000] + "/Chen+AA" + letters[1000:]

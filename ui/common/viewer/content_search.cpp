@@ -181,8 +181,10 @@ std::vector<ContentSearch::Span> ContentSearch::foundInField(const Term &term, c
     for (const FieldSelector::Selected &selected : term.words
              ? term.words->passingValues(bytes, outline)
              : term.field->select(bytes, outline)) {
-        if (selected.start < offset
-            || (!term.words && !term.pattern.match(selected.value).hasMatch()))
+        const auto decoded = decodedHl7Value(selected.value, *term.field, bytes);
+        const bool isMatch = term.words || selected.value.contains(term.pattern)
+            || (decoded && decoded->contains(term.pattern));
+        if (selected.start < offset || !isMatch)
             continue;
         position += characters(std::exchange(offset, selected.start), selected.start);
         if (position >= from && selected.end > selected.start && spans.size() < maxHits)
