@@ -14,14 +14,13 @@ namespace millrace {
 ///
 /// By default glibc raises this threshold up to 32 MiB. Below it, a growing buffer is copied rather
 /// than remapped, which blocked the UI for up to 384 ms while showing a 20 MB message. A
-/// fixed threshold also makes glibc return freed memory at once, only to ask for it again with the
-/// next message, so each arena may keep room for a few of the smaller blocks.
+/// fixed threshold also makes glibc return small amounts of memory at once, only to ask for them
+/// again, so each arena keeps a reserve.
 inline void pinMmapThreshold()
 {
 #ifdef __GLIBC__
     mallopt(M_MMAP_THRESHOLD, 4 << 20);
     mallopt(M_TOP_PAD, 1 << 20);
-    mallopt(M_TRIM_THRESHOLD, 16 << 20);
 #endif
 }
 

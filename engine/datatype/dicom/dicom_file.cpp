@@ -302,6 +302,8 @@ bool anyFragments(const std::vector<DicomElement> &elements)
 Result<QByteArray> written(DcmDataset &set, E_TransferSyntax syntax)
 {
     QByteArray out, buffer(1 << 16, Qt::Uninitialized);
+    if (const Uint32 size = set.getLength(syntax, EET_UndefinedLength); size != undefinedLength)
+        out.reserve(size + buffer.size()); // Growing would copy the pixels several times.
     DcmOutputBufferStream stream(buffer.data(), buffer.size());
     DcmWriteCache cache;
     OFCondition status;
