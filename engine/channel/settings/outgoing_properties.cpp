@@ -545,7 +545,8 @@ bool OutgoingProperties::isSeveralFields(const Setting &setting, const TemplateS
     };
     const bool mayBeReceived = !scope.message || hasItInAValue(scope.message->raw)
         || hasItInAValue(scope.message->encoded) || cameBesideContent(scope.message->sourceMap);
-    return !mayBeReceived || isConfigured || m_wording.mayHaveJoined(value, separator)
+    const bool hasOwnSeparator = value.contains(separator) && !mayBeReceived;
+    return hasOwnSeparator || isConfigured || m_wording.mayHaveJoined(value, separator)
         || m_configured.value(setting.spec.key).contains(value)
         || (scope.message
             && (hasTheFields(scope.message->raw) || hasTheFields(scope.message->encoded)));
