@@ -44,7 +44,8 @@ add_subdirectory(stories)
 
 millrace_add_test(format COMMAND "${PROJECT_SOURCE_DIR}/packaging/format.sh" --check)
 millrace_add_test(lint COMMAND "${PROJECT_SOURCE_DIR}/packaging/lint.py" --build "${PROJECT_BINARY_DIR}" NEEDS all)
-set_tests_properties(lint PROPERTIES SKIP_RETURN_CODE 77)
+# It needs minutes of CPU time, and shares the cores with other tests.
+set_tests_properties(lint PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 3000)
 millrace_add_test(translations COMMAND "${PROJECT_SOURCE_DIR}/packaging/translations.sh" --check)
 
 include(end_to_end.cmake)

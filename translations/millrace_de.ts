@@ -25469,8 +25469,8 @@ XML: //id/@extension</translation>
         <translation>Skripte</translation>
     </message>
     <message>
-        <source>Permissions and limits for scripts in this workspace. Changes apply when a channel is next deployed.</source>
-        <translation>Was Skripte dieses Arbeitsbereichs erreichen und wie weit sie gehen dürfen. Für Kanäle gilt es ab ihrer nächsten Bereitstellung.</translation>
+        <source>Permissions for scripts, and limits for scripts and messages. A channel takes them over when it is next deployed.</source>
+        <translation>Berechtigungen für Skripte sowie Grenzen für Skripte und Nachrichten. Ein Kanal übernimmt sie bei seiner nächsten Bereitstellung.</translation>
     </message>
     <message>
         <source>Allow reading and writing files</source>

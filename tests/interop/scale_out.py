@@ -385,7 +385,7 @@ def writer(box, name, **settings):
 
 def reader(box, name, **settings):
     """Appends a line for each record to the file of its name."""
-    line = "${message.rawData} ${recordKey} ${headers.getParameter('from')}\n"
+    line = "${message.rawData} ${recordKey} $!{headers.getParameter('from')}\n"
     file = {"host": box.folder, "outputPattern": name, "template": line} | QUEUED
     source = "Kafka Listener", "KafkaListener", {"topics": "t", "groupId": name} | settings
     return box.channel(name, source, ("File Writer", "FileDispatcher", file))

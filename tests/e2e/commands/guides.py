@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Runs the commands in the guides of the broker and of AS4, as they are written there."""
+"""Runs the commands in the pages of the broker and of AS4, as they are written there."""
 
 import pathlib
 import re
@@ -17,7 +17,7 @@ from harness import TESTS, check, expect, main, until
 
 def follow(box, guide, block):
     """Runs one block of a guide in a shell, and returns its output."""
-    text = (TESTS.parent / f"docs/guide/{guide}.md").read_text()
+    text = (TESTS.parent / f"docs/reference/{guide}.md").read_text()
     commands = re.findall(r"(?s)```sh\n(.*?)```", text)[block].replace("8450", str(reserve_port()))
     function = f'millrace() {{ "{box.binary}" "$@" --data-dir "{box.data}"; }}\n'
     done = subprocess.run(
@@ -36,14 +36,18 @@ def broker(box):
     expect(
         [file.read_text() for file in (box.folder / "received").iterdir()], ["A first message\n"]
     )
-    follow(box, "broker", 1)
+    for command in "example broker", "broker offline", "example broker", "broker online":
+        box.run(*command.split())
     until(lambda: box.engine.statistics("Receive admissions")["received"], "a document")
 
 
 @check
 def as4(box):
     box.serve()
-    follow(box, "as4", 0)
+    box.run("example", "as4")
+    box.run("stop", "--channel", "AS4 archive: receive")
+    box.run("example", "as4")
+    box.run("start", "--channel", "AS4 archive: receive")
     until(lambda: box.output("as4", "transfers").lower().count("acknowledged") >= 2, "the receipts")
     for name in "clinic", "archive":
         key, cert = box.folder / f"{name}.key", box.folder / f"{name}.crt"
@@ -51,7 +55,7 @@ def as4(box):
         shutil.copy(cert, box.folder / f"{name}.pem")
         with open(box.folder / f"{name}.pem", "a") as both:
             both.write(key.read_text())
-    follow(box, "as4", 1)
+    follow(box, "as4", 0)
     box.output("as4", "transfers", "state=failed")
 
 

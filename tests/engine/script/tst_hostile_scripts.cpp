@@ -226,7 +226,8 @@ private Q_SLOTS:
         QTest::newRow("JSON")
             << QByteArray("[").repeated(500000) + QByteArray("]").repeated(500000)
             << MessageForm::Json
-            << u"SyntaxError: The message cannot be read as JSON: stack overflow"_s;
+            << u"SyntaxError: The message cannot be read as JSON: it is nested too deeply. The "
+               "safe limit is 1000 levels"_s;
     }
     void deepMessages()
     {

@@ -520,8 +520,8 @@ void SettingsPage::makeScriptSection(QVBoxLayout *page)
 {
     QVBoxLayout *layout = addSection(
         page,
-        tr("Permissions and limits for scripts in this workspace. Changes apply when a "
-           "channel is next deployed."));
+        tr("Permissions for scripts, and limits for scripts and messages. A channel takes them "
+           "over when it is next deployed."));
     m_files = addCheck(layout, u"scriptFiles"_s, tr("Allow reading and writing files"));
     m_network = addCheck(layout, u"scriptNetwork"_s,
                          tr("Allow network access: HTTP, mail, databases"));
