@@ -152,7 +152,9 @@ void warnOfStoredContainer(const HostRun *run, const QString &key)
         return;
 
     const QByteArray source = run->program->source();
-    if (source.contains("JSON.parse") && source.contains("typeof")) // It is prepared for both.
+    // If such a script gets the test wrong, reading a member of the text still fails.
+    const bool testsTheType = source.contains("instanceof") || source.contains("typeof");
+    if (testsTheType && source.contains("JSON.parse"))
         return;
 
     // Warnings are logged, and a computed key can come from the message.

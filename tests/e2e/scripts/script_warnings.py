@@ -246,13 +246,16 @@ def a_script_may_be_prepared_for_an_object_that_has_become_text(box):
         writer = "JavaScript Writer", "JavaScriptDispatcher", settings
         return box.channel("c", None, writer, "$c('p', {id: 7});")
 
-    box.serve(channel("return QUEUED;"))
-    box.send("c", b"read back")
-    box.serve(
-        channel("var p = $c('p'); return 'id ' + (typeof p == 'string' ? JSON.parse(p) : p).id;")
-    )
+    def read_back(is_text):
+        box.serve(channel("return QUEUED;"))
+        box.send("c", b"read back")
+        box.serve(channel(f"var p = $c('p'); return 'id ' + ({is_text} ? JSON.parse(p) : p).id;"))
+
+    read_back("p instanceof java.lang.String")
     box.wait_for("c", sent=1, error=0)
     assert "id 7" in str(box.engine.messages("c"))
+    read_back("typeof p == 'string'")  # As in OIE, a map's text is an object.
+    box.wait_for("c", sent=1, error=1)
 
 
 @check
