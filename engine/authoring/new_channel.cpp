@@ -80,6 +80,22 @@ const ConnectorTypeInfo *typeOfElement(const PropertyTree &connector)
     return findConnectorType(connectorTypes(), connector.trimmed("transportName"), mode);
 }
 
+void applyRulesOfType(const ConnectorTypeInfo &type, const PropertyTree &document,
+                      PropertyTree &connector, const std::vector<SettingRule> &rules)
+{
+    const PropertyTree *source = document.child("sourceConnector");
+    const ConnectorContent content = connectorContent(document, connector,
+                                                      source ? typeOfElement(*source) : nullptr);
+    PropertyTree &properties = *connector.child("properties");
+    for (const SettingRule &rule : rules) {
+        if (!rule.completesKeys.isEmpty())
+            continue;
+        const QByteArrayList values = rule.values(properties, content);
+        for (qsizetype at = 0; at < values.size(); ++at)
+            applySettingChanges(type, properties, {{rule.keys[at], values[at]}});
+    }
+}
+
 } // namespace
 
 PropertyTree newChannel(const QString &name, const ConnectorTypeInfo &source,
@@ -114,7 +130,7 @@ PropertyTree &appendDestination(PropertyTree &document, const QString &name,
         {transformerAfterSource("transformer", document),
          transformerAfterSource("responseTransformer", document)});
     inheritResources(connector, document);
-    applySettingRules(document, connector, startingRules(type));
+    applyRulesOfType(type, document, connector, startingRules(type));
     if (!document.child("destinationConnectors"))
         document.set("destinationConnectors", {});
     return document.child("destinationConnectors")->children.emplace_back(std::move(connector));
@@ -127,17 +143,7 @@ void applySettingRules(const PropertyTree &document, PropertyTree &connector,
         return;
     const ConnectorTypeInfo *type = typeOfElement(connector);
     MILLRACE_CHECK(type);
-    const PropertyTree *source = document.child("sourceConnector");
-    const ConnectorContent content = connectorContent(document, connector,
-                                                      source ? typeOfElement(*source) : nullptr);
-    PropertyTree &properties = *connector.child("properties");
-    for (const SettingRule &rule : rules) {
-        if (!rule.completesKeys.isEmpty())
-            continue;
-        const QByteArrayList values = rule.values(properties, content);
-        for (qsizetype at = 0; at < values.size(); ++at)
-            applySettingChanges(*type, properties, {{rule.keys[at], values[at]}});
-    }
+    applyRulesOfType(*type, document, connector, rules);
 }
 
 MetaDataId takeNextMetaDataId(PropertyTree &document)

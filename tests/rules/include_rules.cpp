@@ -207,7 +207,7 @@ const QStringList lowestScriptHeaders = {
     "callable_object.h", "java_classes.h",     "native_guard.h",    "near_miss.h",
     "script_access.h",   "script_context.h",   "script_heap.h",     "script_lookups.h",
     "script_pool.h",     "script_reference.h", "script_services.h", "shared_map.h",
-    "step_generator.h",  "tether.h",           "text_reader.h"};
+    "step_generator.h",  "tether.h",           "text_reader.h",     "undecoded_text.h"};
 const QStringList scriptLayers = {"js/",          "e4x/",   "realm/", "analysis/", "mistakes/",
                                   "portability/", "trace/", "host/",  "java/"};
 

@@ -5,7 +5,7 @@
 #include "engine/text/java/regex_boundaries.h"
 #include "engine/text/java/regex_program.h"
 
-#include <boost/container/small_vector.hpp>
+#include <QVarLengthArray>
 
 #include <unordered_set>
 
@@ -16,7 +16,7 @@ namespace {
 // From one starting position. The allowance per character lets `.*?` cross a large attachment.
 constexpr qint64 maxBacktracks = 10'000'000;
 constexpr qint64 backtracksPerCharacter = 16;
-constexpr size_t maxStackEntries = 1 << 20;
+constexpr qsizetype maxStackEntries = 1 << 20;
 constexpr int noMatch = -1;
 
 // A backtracking matcher. It follows the instructions, and pushes each way that it has not taken
@@ -32,7 +32,7 @@ public:
     Backtracker(const Program &program, QStringView text, JavaRegex::Anchor anchor, int previousEnd)
         : m_program(program), m_code(program.instructions.data()), m_text(text),
           m_size(int(text.size())), m_anchor(anchor), m_previousEnd(previousEnd),
-          m_slots(size_t(program.slotCount), -1)
+          m_slots(program.slotCount, -1)
     {}
 
     std::optional<std::vector<qsizetype>> search(int from)
@@ -111,7 +111,7 @@ private:
             m_backtracksLeft = -1;
     }
 
-    int &slot(int index) { return m_slots[size_t(index)]; }
+    int &slot(int index) { return m_slots[index]; }
     void save(int index) { push({Action::Restore, index, 0, slot(index)}); }
     void assign(int index, int value)
     {
@@ -173,7 +173,7 @@ private:
     // Matches from an instruction to its Accept, and returns the end or noMatch.
     int run(int instruction, int position)
     {
-        const size_t base = m_stack.size();
+        const qsizetype base = m_stack.size();
         for (State state{instruction, position}; !hasGivenUp();) {
             spend(1);
             if (state.position == noMatch) {
@@ -478,8 +478,8 @@ private:
     const JavaRegex::Anchor m_anchor;
     const int m_previousEnd;
     // Most patterns need no allocation, which would take longer than a short match.
-    boost::container::small_vector<int, 32> m_slots;
-    boost::container::small_vector<Entry, 16> m_stack;
+    QVarLengthArray<int, 32> m_slots;
+    QVarLengthArray<Entry, 16> m_stack;
     std::unordered_set<qint64> m_failures; // See Instruction::remembersFailures.
     qint64 m_backtracksLeft = 0;
     qint64 m_steps = 0; // Those that the Budget has not been told of.

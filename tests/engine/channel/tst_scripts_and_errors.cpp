@@ -245,7 +245,7 @@ void tst_ScriptsAndErrors::postprocessors_data()
     QTest::newRow("no response is null")
         << none << u"return String(response === null);"_s << u"SENT true"_s << false;
     QTest::newRow("the channel has no response")
-        << u"return typeof response;"_s << none << u"SENT undefined"_s << false;
+        << u"return String(typeof response == 'undefined');"_s << none << u"SENT true"_s << false;
     QTest::newRow("the channel's fails: global does not run")
         << u"throw 'x';"_s << u"return 'global';"_s << none << true;
 }

@@ -82,7 +82,7 @@ private Q_SLOTS:
         TransformerConfig &out = worker.pipeline.config.destinations[0].transformer;
         out.inbound.name = out.outbound.name = u"JSON"_s;
         source.filter.rules = {
-            PipelineHarness::script("return !$('tombstone') || $('offset') == 1;")};
+            PipelineHarness::script("return $('tombstone') == false || $('offset') == 1;")};
         source.filter.rules[0].className =
             "com.mirth.connect.plugins.javascriptrule.JavaScriptRule";
         source.transformer.steps = {PipelineHarness::script("msg.id = msg.id || 'none';")};
