@@ -113,11 +113,11 @@ PropertyTree channelFrom(const ChannelRecipe &recipe, const TemplateValues &valu
     const ConnectorTypeInfo &source = existingType(recipe.source, ConnectorMode::Source);
     PropertyTree channel = newChannel(values.name, source, recipe.dataType);
     replaceMetaDataColumns(channel, WorkspaceSettings().newChannelColumns);
-    applySettingRules(channel, *channel.child("sourceConnector"), source.settingRules);
+    applySettingRules(channel, *channel.child("sourceConnector"), source, source.settingRules);
     if (!recipe.destination.isEmpty()) {
         const auto &type = existingType(recipe.destination, ConnectorMode::Destination);
         PropertyTree &destination = appendDestination(channel, recipe.destinationName, type);
-        applySettingRules(channel, destination, type.settingRules);
+        applySettingRules(channel, destination, type, type.settingRules);
     }
 
     auto settings = recipe.settings;

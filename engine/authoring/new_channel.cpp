@@ -80,22 +80,6 @@ const ConnectorTypeInfo *typeOfElement(const PropertyTree &connector)
     return findConnectorType(connectorTypes(), connector.trimmed("transportName"), mode);
 }
 
-void applyRulesOfType(const ConnectorTypeInfo &type, const PropertyTree &document,
-                      PropertyTree &connector, const std::vector<SettingRule> &rules)
-{
-    const PropertyTree *source = document.child("sourceConnector");
-    const ConnectorContent content = connectorContent(document, connector,
-                                                      source ? typeOfElement(*source) : nullptr);
-    PropertyTree &properties = *connector.child("properties");
-    for (const SettingRule &rule : rules) {
-        if (!rule.completesKeys.isEmpty())
-            continue;
-        const QByteArrayList values = rule.values(properties, content);
-        for (qsizetype at = 0; at < values.size(); ++at)
-            applySettingChanges(type, properties, {{rule.keys[at], values[at]}});
-    }
-}
-
 } // namespace
 
 PropertyTree newChannel(const QString &name, const ConnectorTypeInfo &source,
@@ -130,20 +114,28 @@ PropertyTree &appendDestination(PropertyTree &document, const QString &name,
         {transformerAfterSource("transformer", document),
          transformerAfterSource("responseTransformer", document)});
     inheritResources(connector, document);
-    applyRulesOfType(type, document, connector, startingRules(type));
+    applySettingRules(document, connector, type, startingRules(type));
     if (!document.child("destinationConnectors"))
         document.set("destinationConnectors", {});
     return document.child("destinationConnectors")->children.emplace_back(std::move(connector));
 }
 
 void applySettingRules(const PropertyTree &document, PropertyTree &connector,
-                       const std::vector<SettingRule> &rules)
+                       const ConnectorTypeInfo &type, const std::vector<SettingRule> &rules)
 {
     if (rules.empty())
         return;
-    const ConnectorTypeInfo *type = typeOfElement(connector);
-    MILLRACE_CHECK(type);
-    applyRulesOfType(*type, document, connector, rules);
+    const PropertyTree *source = document.child("sourceConnector");
+    const ConnectorContent content = connectorContent(document, connector,
+                                                      source ? typeOfElement(*source) : nullptr);
+    PropertyTree &properties = *connector.child("properties");
+    for (const SettingRule &rule : rules) {
+        if (!rule.completesKeys.isEmpty())
+            continue;
+        const QByteArrayList values = rule.values(properties, content);
+        for (qsizetype at = 0; at < values.size(); ++at)
+            applySettingChanges(type, properties, {{rule.keys[at], values[at]}});
+    }
 }
 
 MetaDataId takeNextMetaDataId(PropertyTree &document)

@@ -23,9 +23,10 @@ PropertyTree newChannel(const QString &name, const ConnectorTypeInfo &source,
 /// returns it.
 PropertyTree &appendDestination(PropertyTree &document, const QString &name,
                                 const ConnectorTypeInfo &type);
-/// Gives `connector`, an element of `document`, the values that `rules` derive from the channel.
+/// Gives `connector`, an element of `document` that has `type`, the values that `rules` derive from
+/// the channel.
 void applySettingRules(const PropertyTree &document, PropertyTree &connector,
-                       const std::vector<SettingRule> &rules);
+                       const ConnectorTypeInfo &type, const std::vector<SettingRule> &rules);
 
 /// Returns a metadata ID that no destination of the channel has had, and marks it as used.
 MetaDataId takeNextMetaDataId(PropertyTree &document);

@@ -136,7 +136,7 @@ void setConnectorType(PropertyTree &document, MetaDataId metaDataId, const Conne
     *connector->child("properties") = std::move(*properties);
     connector->set("transportName", name);
     if (!isRecalled) {
-        authoring::applySettingRules(document, *connector, authoring::startingRules(type));
+        authoring::applySettingRules(document, *connector, type, authoring::startingRules(type));
         markTypeAsChosen(document, *connector);
     }
     remember(document, *connector, oldName, old);
