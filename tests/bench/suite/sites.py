@@ -29,32 +29,29 @@ class Deployment(Scene):
     def set_up(self):
         self.ports, self.receiver = [reserve_port() for _ in range(self.size)], Receiver(self)
         self.ids = [f"relay{number}" for number in range(self.size)]
-        files = [
-            channels.site_channels(self, "relay", port, self.receiver, number)[0]
-            for number, port in enumerate(self.ports)
-        ]
-        for file in files:  # Derby closes its connection if OIE interrupts a queue that reads.
-            file.write_text(file.read_text().replace("<queueEnabled>true", "<queueEnabled>false"))
-        self.deploy(*files)
+        self.deploy(
+            *(
+                channels.site_channels(self, "relay", port, self.receiver, number)[0]
+                for number, port in enumerate(self.ports)
+            )
+        )
 
     def apply(self, action):
-        if self.oie:
-            ids = "".join(f"<string>{each}</string>" for each in self.ids)
-            self.oie.call(
-                "POST", f"/channels/_{action}?returnErrors=true", f"<set>{ids}</set>".encode()
-            )
-        else:
-            self.execute(self.command(action, *self.ids))
+        """Takes one channel at a time, because Derby can fail if OIE deploys several at once."""
+        for channel in self.ids:
+            if self.oie:
+                self.oie.call("POST", f"/channels/{channel}/_{action.lower()}?returnErrors=true")
+            else:
+                self.engine.session.call("deployment.apply", action, channel, [])
 
-    @row("deploy", "`deploy`", in_oie=True)
+    @row("deploy", "Deploying each, from an attached client", in_oie=True)
     def deploy_all(self):
+        self.apply("Undeploy")
         with self.timed():
-            self.apply("undeploy")
-        with self.timed():
-            self.apply("deploy")
+            self.apply("Deploy")
         send_mllp(self.ports, [inputs.admission(self.chance) for _ in self.ports])
         self.receiver.take(self.size)
-        time.sleep(0.2)  # OIE commits the status after the receiver has answered.
+        time.sleep(0.5)  # Derby closes its connection if OIE interrupts a queue that is committing.
 
 
 class Site(Scene):
