@@ -91,6 +91,7 @@ def peak_megabytes(process):
 
 def measure(box, data_type, parts, step):
     """Returns the megabytes and CPU seconds of processing, and those of the check."""
+    box.run("settings", "--set", "scriptMegabytes=1024")  # X12 has very many short segments.
     engine = box.serve(channel_file(box, data_type, step.replace("@", "mM"))).process
     message = message_of(*parts, int(box.options.megabytes * 1e6))
     box.run("send", "--channel", "large", "-", stdin=message, timeout=600)
