@@ -69,6 +69,7 @@ ChannelWording::ChannelWording(const ChannelConfig &config, const ChannelService
     : m_texts(std::make_shared<Texts>())
 {
     m_texts->scripts << services.globalScripts.preprocessing.toUtf8()
+                     << services.globalScripts.postprocessing.toUtf8()
                      << services.globalScripts.deploy.toUtf8();
     for (const CodeTemplate &each : services.codeTemplates)
         m_texts->scripts += each.code;
