@@ -23,6 +23,7 @@ from amqp_peer import Client
 from as4_partner import FRAGMENT, SPLIT, Partner, connect
 from driver import adt, reserve_port, until
 from harness import QUEUED, TESTS, check, expect, option_parser, run_checks
+from old_workspace import release_of
 from scripted_peers import Http, Peer, http_sender, reply
 
 TEXTS = [adt(b"%d" % n, "Müller ".encode() * 40**n).decode() for n in range(4)]
@@ -34,12 +35,6 @@ def use(box, program):
     """Makes the sandbox run this program from now on."""
     box.binary = program
     box.options = argparse.Namespace(**vars(box.options) | {"millrace": program})
-
-
-def release_of(box):
-    """Returns the first two numbers of the program's version, such as (1, 5)."""
-    version = subprocess.check_output([box.binary, "--version"]).split()[1]
-    return tuple(int(number) for number in version.split(b".")[:2])
 
 
 def wait_for_sent(box, channel, count):

@@ -24,6 +24,7 @@ from harness import QUEUED, Sandbox, configure, expect
 from old_workspace import (
     AS4_POLICY,
     BURST,
+    DECLARED,
     FAILURES,
     FOLDER,
     PASSWORD,
@@ -32,6 +33,7 @@ from old_workspace import (
     WARNING_STEP,
     broker_client,
     map_folder,
+    release_of,
     send,
 )
 
@@ -105,6 +107,18 @@ def fill_broker(box):
     box.run("publish", "--type", "order", "--to", "lab", *box.files(TEXTS))
 
 
+def add_formats_of_2_0(box):
+    """Adds a channel with the starting values, a send that has failed for damage, and a table."""
+    folder = f"host={FOLDER}\\down\\new"
+    template = "reader-to-file", "--folder", box.folder, "--set-destination", folder
+    box.run("create-channel", *template, "--name", "new")
+    box.run("deploy", "new")
+    box.run("send", "--channel", "new", "-", stdin=DECLARED)
+    box.wait_for("new", queued=1)
+    send(box, "strict", "warned")
+    box.run("lookup", "import", "--table", "Sex", *box.files(["key,value\nM,männlich\n"]))
+
+
 def fill(box, fixture):
     """Leaves the engine running. Writes the inputs and outputs of the rows to `fixture`."""
     files = box.folder / "files"
@@ -112,7 +126,10 @@ def fill(box, fixture):
     (files / "down").touch()  # Nothing can be written below it.
     as4 = add_as4(box, fixture)
     map_folder(box, files)
-    box.run("settings", "--set", "warningsAsErrors=true")
+    if release_of(box) >= (2, 0):
+        box.run("warnings", "--set", "file-operation-failed=fail", "--yes")
+    else:
+        box.run("settings", "--set", "warningsAsErrors=true")
     box.run("broker", "set-user", "lab", *box.files([PASSWORD]))
     rows = {f"rows{number}": each for number, each in enumerate(box.options.rows)}
     box.serve(
@@ -132,6 +149,8 @@ def fill(box, fixture):
     way = ["--process-again"] if "--process-again" in box.output("help", "reprocess") else []
     box.run("reprocess", "--channel", "direct", "--all", *way, code=None)
     expect([job["state"] for job in box.json("jobs")[0]], ["paused"])
+    if release_of(box) >= (2, 0):
+        add_formats_of_2_0(box)
 
     for name, (_, *messages) in rows.items():
         (fixture / "inputs" / name).mkdir(parents=True, exist_ok=True)
@@ -149,6 +168,8 @@ def fill(box, fixture):
 def add_exports(box, fixture):
     def run(*words):
         """Unlike box.run(), adds no option that an earlier version lacks."""
+        if release_of(box) >= (2, 0):
+            return box.run(*words).stdout
         return subprocess.check_output([box.binary, *words, "--data-dir", box.data])
 
     run("test", "--channel", "rows0", "--record", "first", "--input", fixture / "inputs/rows0/0")

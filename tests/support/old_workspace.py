@@ -6,6 +6,7 @@ which the setting pathMappings maps, and its AS4 profile is imported again with 
 """
 
 import contextlib
+import subprocess
 
 from amqp_peer import Client
 
@@ -19,6 +20,16 @@ PASSWORD = "of the broker's user"
 AS4_POLICY = {"retry": {"count": 1000, "intervalSec": 1, "factor": 1}}
 # A script whose only effect is the warning file-operation-failed.
 WARNING_STEP = r"if (msg == 'warned') new java.io.File('C:\\hl7\\no\\parent').mkdir();"
+# Only its MSH-18 says how this message is encoded.
+DECLARED = (
+    "MSH|^~\\&|A|B|C|D|20270101||ADT^A01|1|P|2.5||||||8859/1\rPID|1||7||Müller^Jo\r"
+).encode("latin-1")
+
+
+def release_of(box):
+    """Returns the first two numbers of the program's version, such as (1, 5)."""
+    version = subprocess.check_output([box.binary, "--version"]).split()[1]
+    return tuple(int(number) for number in version.split(b".")[:2])
 
 
 def map_folder(box, target):

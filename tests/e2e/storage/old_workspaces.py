@@ -21,6 +21,7 @@ from harness import TESTS, Sandbox, check, expect, main, until
 from old_workspace import (
     AS4_POLICY,
     BURST,
+    DECLARED,
     FAILURES,
     PAYLOAD,
     TEXTS,
@@ -31,7 +32,8 @@ from old_workspace import (
 
 
 def unpack(box, version):
-    with tarfile.open(TESTS / f"e2e/data/version_{version}.tar.xz") as archive:
+    major, minor = version
+    with tarfile.open(TESTS / f"e2e/data/version_{major}_{minor}.tar.xz") as archive:
         archive.extractall(box.folder / "fixture", filter="fully_trusted")
     return box.folder / "fixture"
 
@@ -108,7 +110,17 @@ def expect_documents(box):
             expect(client.bodies(address), TEXTS)
 
 
-def expect_deliveries(box, fixture, journal=()):
+def expect_formats_of_2_0(box, files):
+    box.wait_for("new", sent=1, queued=0)
+    expect(list(contents_of(files / "down/new").values()), [DECLARED])
+    # expect_warnings_to_fail() has sent an equal message, which would hold this one back.
+    damaged = "--channel", "strict", "--id", 1, "--include", "possibly-replaced"
+    box.run("reprocess", *damaged, "--stored-content")
+    expect(lines_of(files / "down/strict"), ["right", "warned"])
+    assert "männlich" in box.output("lookup", "get", "Sex", "M")
+
+
+def expect_deliveries(box, version, fixture, journal=()):
     """Runs the workspace in box.data. Returns the state in which it found the paused job."""
     partner = start_partner(box, fixture)
     files = serve_with_files(box, "--broker-port", "0")
@@ -116,6 +128,8 @@ def expect_deliveries(box, fixture, journal=()):
     expect_warnings_to_fail(box, files)
     expect_same_rows(box, fixture, files)
     expect_documents(box)
+    if version >= (2, 0):
+        expect_formats_of_2_0(box, files)
 
     for channel, texts in ("queue", TEXTS), ("journal", list(journal)):
         box.wait_for(channel, sent=len(texts), queued=0)
@@ -127,62 +141,49 @@ def expect_deliveries(box, fixture, journal=()):
     return state
 
 
-def open_workspace(box, fixture, journal=()):
+def open_workspace(box, version, journal=()):
+    fixture = unpack(box, version)
     shutil.copytree(fixture / "data", box.data, dirs_exist_ok=True)
-    return expect_deliveries(box, fixture, journal)
+    return expect_deliveries(box, version, fixture, journal)
 
 
-@check
-def workspace_of_1_2(box):
-    open_workspace(box, unpack(box, "1_2"))
-
-
-@check
-def killed_workspace_of_1_4(box):
-    expect(open_workspace(box, unpack(box, "1_4"), BURST), "paused")
-
-
-@check
-def killed_workspace_of_1_6_with_its_folder(box):
-    fixture = unpack(box, "1_6")
+def open_killed_workspace_with_its_folder(box, version):
+    fixture = unpack(box, version)
     shutil.copytree(fixture / "data", box.data, dirs_exist_ok=True)
     before = {file: file.read_bytes() for file in fixture.glob("repo/channels/**/*.*")}
     expect(box.json("folder", "--link", fixture / "repo")[0]["issues"], [])
     expect({file: file.read_bytes() for file in fixture.glob("repo/channels/**/*.*")}, before)
     assert "1 passed, 0 failed" in box.output("test", "--channel", "rows0")
-    expect(expect_deliveries(box, fixture, BURST), "paused")
+    expect(expect_deliveries(box, version, fixture, BURST), "paused")
 
 
-@check
-def backup_of_1_6(box):
-    fixture = unpack(box, "1_6")
+def restore_backup(box, version):
+    fixture = unpack(box, version)
     box.run("restore", fixture / "backup")
     with box.running():
         assert "nothing runs until" in (box.data / "serve.log").read_text()
     box.run("release")
-    expect_deliveries(box, fixture)
+    expect_deliveries(box, version, fixture)
 
 
-@check
-def backup_of_1_6_on_postgresql(box):
-    fixture = unpack(box, "1_6")
+def restore_backup_on_postgresql(box, version):
+    fixture = unpack(box, version)
     box.run("restore", fixture / "backup", "--release", "--database", start_postgres(box))
     expect(list(box.data.rglob("*.db")), [])
-    expect_deliveries(box, fixture)
+    expect_deliveries(box, version, fixture)
 
 
-@check
-def postgresql_dump_of_1_6(box):
-    fixture, url = unpack(box, "1_6") / "postgres", start_postgres(box)
+def open_postgresql_dump(box, version):
+    fixture, url = unpack(box, version) / "postgres", start_postgres(box)
     psql = [postgres_server.programs() / "psql", "-X", "-q", "-v", "ON_ERROR_STOP=1"]
     subprocess.run([*psql, "-f", fixture / "dump.sql", url], check=True, stdout=subprocess.DEVNULL)
     (box.data / "database").write_text(url)
-    expect(open_workspace(box, fixture), "paused")
+    shutil.copytree(fixture / "data", box.data, dirs_exist_ok=True)
+    expect(expect_deliveries(box, version, fixture), "paused")
 
 
-@check
-def exports_of_1_6(box):
-    fixture = unpack(box, "1_6")
+def import_exports(box, version):
+    fixture = unpack(box, version)
     said = box.run("import", fixture / "configuration.xml", "--accept", "all").stderr
     assert b"skipped" not in said, said
     box.run("import-messages", "--channel", "queue", fixture / "messages.jsonl")
@@ -194,6 +195,66 @@ def exports_of_1_6(box):
     box.run("reprocess", "--channel", "queue", "--all", "--resend", "--include", "waiting")
     box.wait_for("queue", sent=len(TEXTS), queued=0)
     expect(lines_of(files / "down/queue"), TEXTS)
+
+
+@check
+def workspace_of_1_2(box):
+    open_workspace(box, (1, 2))
+
+
+@check
+def killed_workspace_of_1_4(box):
+    expect(open_workspace(box, (1, 4), BURST), "paused")
+
+
+@check
+def killed_workspace_of_1_6_with_its_folder(box):
+    open_killed_workspace_with_its_folder(box, (1, 6))
+
+
+@check
+def backup_of_1_6(box):
+    restore_backup(box, (1, 6))
+
+
+@check
+def backup_of_1_6_on_postgresql(box):
+    restore_backup_on_postgresql(box, (1, 6))
+
+
+@check
+def postgresql_dump_of_1_6(box):
+    open_postgresql_dump(box, (1, 6))
+
+
+@check
+def exports_of_1_6(box):
+    import_exports(box, (1, 6))
+
+
+@check
+def killed_workspace_of_2_0_with_its_folder(box):
+    open_killed_workspace_with_its_folder(box, (2, 0))
+
+
+@check
+def backup_of_2_0(box):
+    restore_backup(box, (2, 0))
+
+
+@check
+def backup_of_2_0_on_postgresql(box):
+    restore_backup_on_postgresql(box, (2, 0))
+
+
+@check
+def postgresql_dump_of_2_0(box):
+    open_postgresql_dump(box, (2, 0))
+
+
+@check
+def exports_of_2_0(box):
+    import_exports(box, (2, 0))
 
 
 if __name__ == "__main__":
