@@ -119,6 +119,7 @@ millrace_add_module(millrace_channel
         warnings/known_damage.cpp
         warnings/late_warnings.cpp
         warnings/message_warnings.cpp
+        warnings/own_output_guard.cpp
         warnings/payload_structure.cpp
         warnings/recorded_failure.cpp
         warnings/send_checks.cpp

@@ -12,6 +12,7 @@
 #include "engine/channel/spi/template_series.h"
 #include "engine/channel/warnings/kept_bytes_check.h"
 #include "engine/channel/warnings/message_warnings.h"
+#include "engine/channel/warnings/own_output_guard.h"
 #include "engine/channel/warnings/send_checks.h"
 #include "engine/datatype/hl7v2/response_validator.h"
 #include "engine/model/config/retry_settings.h"
@@ -239,6 +240,19 @@ Response DestinationSender::callConnector(const PropertyTree &properties, SendRe
         }
         return allowed;
     };
+    message.scriptScope = [this, newScope = message.scriptScope, warn = message.warn] {
+        ScriptContext context = newScope();
+        context.ownOutput = std::make_shared<OwnOutputGuard>(OwnOutputGuard::Setup{
+            .policy = m_compiled.warningPolicy,
+            .findWords = wordFinder(m_compiled, m_processing, m_message),
+            .warn = context.warn,
+            .contentCheck = runOf(m_message).contentCheck,
+            .hasSent = m_processing.hasScriptSent.get(),
+            .refuse = [warn](const Diagnostic &damage) { (void)warn(damage); },
+            .script = m_destination.config().properties.value(
+                m_destination.properties().payloadKey())});
+        return context;
+    };
     const auto warnIfSet = [&message](const std::optional<Diagnostic> &warning) {
         return warning ? message.warn(*warning) : Result<void>();
     };
@@ -273,8 +287,12 @@ Response DestinationSender::callConnector(const PropertyTree &properties, SendRe
                                                             WarningReach::Message);
     }
 
-    if (!allowed)
-        return warningFailure(allowed.error());
+    if (!allowed) {
+        Response refused = warningFailure(allowed.error());
+        if (report.simulatedCalls) // The script may have made other calls.
+            refused.failure = sent.failure;
+        return refused;
+    }
     if (!reattached)
         return reattachFailure(reattached.error());
     m_wasSendable = true;

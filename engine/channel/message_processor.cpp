@@ -23,6 +23,7 @@
 #include "engine/channel/spi/size_limit.h"
 #include "engine/channel/warnings/known_damage.h"
 #include "engine/channel/warnings/message_warnings.h"
+#include "engine/channel/warnings/own_output_guard.h"
 #include "engine/channel/warnings/recorded_failure.h"
 #include "engine/channel/warnings/send_checks.h"
 #include "engine/model/diagnostics/diagnostic_table.h"
@@ -83,6 +84,19 @@ void warnOfLinesThatDestinationsCut(const CompiledChannel &compiled, ConnectorMe
     const DataType &type = (*parser)->filterTransformer().inbound();
     if (const std::optional<Diagnostic> warning = type.warningInReading(source.encoded->data))
         source.addWarning(*warning);
+}
+
+// Returns whether `row` has run a script once, which has kept the message nowhere and has not
+// reached outside the engine.
+bool hasOnlyAnswered(const CompiledChannel &compiled, const ConnectorMessage &row)
+{
+    if (row.sendAttempts != 1 || !row.response || row.response->failure != SendResult::NotSent)
+        return false;
+    return std::ranges::any_of(compiled.destinations, [&row](const auto &each) {
+        const OutgoingProperties &outgoing = each->properties();
+        return each->config().metaDataId == row.metaDataId && outgoing.hasScriptPayload()
+            && !namesGlobalMap(each->config().properties.value(outgoing.payloadKey()));
+    });
 }
 
 } // namespace
@@ -741,11 +755,10 @@ bool MessageProcessor::runPostprocessor(ConnectorMessage &merged)
     const Timings::Scope timed(*m_compiled.timings, Timings::Stage::Postprocessor);
 
     const Message whole = wholeMessage();
-    ScriptContext context = scriptContext(m_compiled, merged, m_processing, m_pending);
+    ScriptContext context = scriptContext(m_compiled, merged, m_processing, m_pending, &whole);
     allowLateWarnings(context, m_compiled, m_processing, sourceMetaDataId);
     context.maps.connector = nullptr;
     context.maps.channelIsReadOnly = true;
-    context.message = &whole;
     m_abandonment.clear();
     context.abandonment = &m_abandonment;
     auto outcome = runPostprocessors(m_compiled, context);
@@ -807,17 +820,18 @@ void MessageProcessor::judgeReply(const ConnectorMessage &merged)
                                            found = checkReply(m_compiled, m_processing, m_source,
                                                               destinations, reply->message);
                                    });
-    if (!done) // Selecting the response has the same limits, and reports them.
+    if (!done || found.isEmpty()) // Selecting the response has the same limits, and reports them.
         return;
     for (const Diagnostic &warning : std::as_const(found))
         m_source.addWarning(warning);
 
     // After an error, the sender would repeat what a receiver has already.
-    const auto mayHaveIt = [](const ConnectorMessage *row) {
-        return row->sendResult >= SendResult::MayHaveArrived || row->routes > 0
-            || row->status == MessageStatus::Queued;
+    const auto mayHaveIt = [this](const ConnectorMessage *row) {
+        return (row->sendResult >= SendResult::MayHaveArrived && !hasOnlyAnswered(m_compiled, *row))
+            || row->routes > 0 || row->status == MessageStatus::Queued;
     };
-    const bool isDelivered = merged.routes > 0 || std::ranges::any_of(destinations, mayHaveIt);
+    const bool isDelivered = merged.routes > 0 || *m_processing.hasScriptSent
+        || std::ranges::any_of(destinations, mayHaveIt);
     const Diagnostics causes = m_compiled.warningPolicy.failing(found, WarningReach::Itself);
     if (!causes.isEmpty() && !isDelivered && !isErrorAnswer(*reply))
         m_replyError = failureText(causes);

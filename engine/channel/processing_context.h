@@ -9,6 +9,7 @@
 #include "engine/model/message/message.h"
 #include "engine/store/message_store.h"
 
+#include <atomic>
 #include <stop_token>
 #include <vector>
 
@@ -32,6 +33,8 @@ struct ProcessingContext
     std::shared_ptr<LateWarnings> lateWarnings; ///< Set together with `messageId`.
     std::shared_ptr<ScriptClock::Reservation> millisecond =
         std::make_shared<ScriptClock::Reservation>();
+    /// Set once a script has sent something by itself; see OwnOutputGuard.
+    std::shared_ptr<std::atomic<bool>> hasScriptSent = std::make_shared<std::atomic<bool>>();
 };
 
 } // namespace millrace

@@ -87,25 +87,6 @@ bool containsHl7(const QByteArray &text)
     return text.startsWith("MSH") || QString::fromLatin1(text.left(1 << 16)).contains(sign);
 }
 
-// Returns the words in `text` that a script makes of a value that is missing or is no text.
-QByteArrayList placeholderWords(const QByteArray &text)
-{
-    QByteArrayList words;
-    if (hasUndefined(text))
-        words += "undefined";
-    for (const char *word : {"Invalid Date", "[object Object]", "[native code]"}) {
-        if (hasBytes(text, word))
-            words += word;
-    }
-    if (hasNameOfBytes(text))
-        words += "[B@";
-    if (hasNotANumber(text))
-        words += "NaN";
-    if (hasNullField(text) && containsHl7(text)) // Other formats may define that word.
-        words += "null";
-    return words.isEmpty() || text.isValidUtf8() ? words : QByteArrayList();
-}
-
 bool suppliesWord(const QByteArray &source, const QByteArray &word)
 {
     static const QRegularExpression wholeNull(uR"(\bnull\b)"_s);
@@ -430,7 +411,35 @@ Diagnostic placeholderWarning(const QByteArray &word, const QByteArray &output,
     return diagnostic("undefined-in-output"_code, {text});
 }
 
+Diagnostics findPlaceholders(const QByteArray &output, const QString &label, DefectOrigins &origins)
+{
+    Diagnostics found;
+    for (const QByteArray &word : placeholderWords(output)) {
+        if (isPlaceholder(word, output, origins))
+            found += placeholderWarning(word, output, label);
+    }
+    return found;
+}
+
 } // namespace
+
+QByteArrayList placeholderWords(const QByteArray &text)
+{
+    QByteArrayList words;
+    if (hasUndefined(text))
+        words += "undefined";
+    for (const char *word : {"Invalid Date", "[object Object]", "[native code]"}) {
+        if (hasBytes(text, word))
+            words += word;
+    }
+    if (hasNameOfBytes(text))
+        words += "[B@";
+    if (hasNotANumber(text))
+        words += "NaN";
+    if (hasNullField(text) && containsHl7(text)) // Other formats may define that word.
+        words += "null";
+    return words.isEmpty() || text.isValidUtf8() ? words : QByteArrayList();
+}
 
 QByteArrayList suspectMarksIn(const QByteArray &text)
 {
@@ -463,10 +472,7 @@ Diagnostics OutputCheck::checkValues(const QByteArray &output) const
         found += *line;
     }
 
-    for (const QByteArray &word : placeholderWords(output)) {
-        if (isPlaceholder(word, output, origins))
-            found += placeholderWarning(word, output, label);
-    }
+    found += findPlaceholders(output, label, origins);
 
     const auto hasMisplacedEscape = [](const QByteArray &text) {
         return findMisplacedEscape(text).has_value();
@@ -476,6 +482,12 @@ Diagnostics OutputCheck::checkValues(const QByteArray &output) const
         && !origins.isFromOutside(escapeMark, hasMisplacedEscape))
         found += *escape;
     return found;
+}
+
+Diagnostics OutputCheck::checkWords(const QByteArray &output) const
+{
+    DefectOrigins origins(*this);
+    return findPlaceholders(output, label, origins);
 }
 
 Diagnostics OutputCheck::checkSyntax(const QByteArray &content) const

@@ -26,6 +26,9 @@ struct OwnWording
     bool copiesMarkup = false; ///< Whether a script or stylesheet asks for the XML of elements.
 };
 
+/// Returns the words in `text` that a script makes of a value that is missing or is no text,
+/// wherever they are from. Reentrant.
+QByteArrayList placeholderWords(const QByteArray &text);
 /// Names what OutputCheck::checkValues() would take for damage in `text`. Reentrant.
 QByteArrayList suspectMarksIn(const QByteArray &text);
 
@@ -47,6 +50,8 @@ struct OutputCheck
     /// Looks for values that went wrong: words such as `undefined`, the XML of a field, HL7 escape
     /// sequences in the wrong place, and line breaks within a segment.
     Diagnostics checkValues(const QByteArray &output) const;
+    /// Like checkValues(), but looks only for the words.
+    Diagnostics checkWords(const QByteArray &output) const;
     /// Looks for malformed JSON or XML. Use it only for the final content, because a template may
     /// complete what a transformer has written.
     Diagnostics checkSyntax(const QByteArray &content) const;

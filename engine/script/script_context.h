@@ -159,6 +159,8 @@ struct ScriptVerdict
     Value headers = {}; ///< For the response: names with a value or a list of values.
 };
 
+class OwnOutputCheck;
+
 /// The environment of one script run. The caller owns everything that the raw pointers refer to and
 /// keeps it alive during the run. Used by one thread.
 struct ScriptContext
@@ -213,6 +215,8 @@ struct ScriptContext
     std::function<bool(const QString &)> isDestination = {};
     /// If set, it gets the text of each call to a simulated endpoint, instead of the log.
     std::function<void(const QByteArray &)> listSimulatedCall = {};
+    /// Judges what the script writes to files, databases and connections by itself. May be null.
+    std::shared_ptr<OwnOutputCheck> ownOutput = {};
 
     void reportError(ErrorEventType type, const QString &error) const
     {

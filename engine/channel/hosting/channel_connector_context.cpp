@@ -144,6 +144,7 @@ Result<std::vector<RawMessage>> ChannelConnectorContext::runSourceScript(const Q
     ConnectorMessage unstored;
     ScriptContext scope = readerScriptContext(channel().compiled(), channel().haltToken(),
                                               &unstored);
+    watchOutputOfReader(scope, channel().compiled(), config().properties.value(key));
     auto outcome = channel().compiled().scripts->runReader(script, scope);
     if (outcome.failure)
         return sourceScriptError(*outcome.failure);
@@ -235,6 +236,7 @@ Result<ScriptRows> ChannelConnectorContext::runRowQuery(const QByteArray &key)
     if (!script.valid())
         return ScriptRows();
     ScriptContext scope = readerScriptContext(channel().compiled(), haltToken());
+    watchOutputOfReader(scope, channel().compiled(), config().properties.value(key));
     auto outcome = channel().compiled().scripts->runRowQuery(script, scope);
     if (outcome.failure)
         return sourceScriptError(*outcome.failure);

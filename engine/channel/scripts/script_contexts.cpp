@@ -12,6 +12,7 @@
 #include "engine/channel/spi/template_text.h"
 #include "engine/channel/warnings/known_damage.h"
 #include "engine/channel/warnings/message_warnings.h"
+#include "engine/channel/warnings/own_output_guard.h"
 #include "engine/channel/warnings/send_checks.h"
 #include "engine/datatype/json/json_numbers.h"
 #include "engine/model/diagnostics/diagnostic_table.h"
@@ -108,16 +109,22 @@ std::shared_ptr<RoutingFailures> watchRoutingResults(ScriptContext &context,
 }
 
 // A script that routes the message comes before the check that would have stopped it. One that runs
-// after a send may report that very failure.
+// after a send may report that very failure, so only its own words count.
 Diagnostics damageToPassOn(const CompiledChannel &compiled, const ProcessingContext &processing,
-                           const ConnectorMessage &message, const RawMessage &routed)
+                           const ConnectorMessage &message, const Message *whole,
+                           const RawMessage &routed)
 {
+    const RunRecord &run = runOf(message);
     const bool isBeforeSend = message.status == MessageStatus::Received
         || message.status == MessageStatus::Queued;
-    if (!isBeforeSend)
-        return {};
+    if (!isBeforeSend) {
+        const Diagnostics words = checkRoutedWords(
+            compiled, wordFinder(compiled, processing, message, whole), run.contentCheck, routed);
+        const bool mayBeOfOthers = !words.isEmpty() && whole
+            && mayEmptyGlobalValue(compiled.config.scripts.postprocessing.toUtf8());
+        return mayBeOfOthers ? Diagnostics() : words;
+    }
 
-    const RunRecord &run = runOf(message);
     Diagnostics damage = compiled.warningPolicy.failing(run.sourceDamage + message.warnings,
                                                         WarningReach::Message);
     damage.removeIf(isRoutedWord); // It matters only if it is in `routed`.
@@ -254,9 +261,11 @@ void allowLateWarnings(ScriptContext &context, const CompiledChannel &compiled,
 }
 
 ScriptContext scriptContext(const CompiledChannel &compiled, ConnectorMessage &message,
-                            const ProcessingContext &processing, PendingCommits &pending)
+                            const ProcessingContext &processing, PendingCommits &pending,
+                            const Message *whole)
 {
     ScriptContext context = channelScriptContext(compiled);
+    context.message = whole;
     context.maps.source = &message.sourceMap;
     context.maps.connector = &message.connectorMap;
     context.maps.channel = &message.channelMap;
@@ -273,6 +282,9 @@ ScriptContext scriptContext(const CompiledChannel &compiled, ConnectorMessage &m
     allowLateWarnings(context, compiled, processing, message.metaDataId);
     context.parsedJson = std::bind_front(warnOfRoundedJson, std::ref(message));
     context.readOutsideText = std::bind_front(noteOutsideText, std::ref(message));
+    context.ownOutput = std::make_shared<OwnOutputGuard>(OwnOutputGuard::Setup{
+        compiled.warningPolicy, wordFinder(compiled, processing, message, whole), context.warn,
+        runOf(message).contentCheck, processing.hasScriptSent.get()});
     context.noteSimulatedSend = [&message] {
         if (message.doubt == UnconfirmedReason::None)
             message.doubt = UnconfirmedReason::SimulatedReceiver;
@@ -299,7 +311,7 @@ ScriptContext scriptContext(const CompiledChannel &compiled, ConnectorMessage &m
                                                    CrashCount::Scope::Work);
     const auto earlierRoutes = earlierRoutesOf(message, EarlierRoutes::Sender::Script);
     const auto failures = watchRoutingResults(context, message);
-    context.router = [&compiled, &pending, &processing, &message, earlierRoutes, failures,
+    context.router = [&compiled, &pending, &processing, &message, whole, earlierRoutes, failures,
                       work](const QString &target, bool byId,
                             RawMessage raw) -> std::optional<Response> {
         const CrashCount::Scope pause(processing.trail->crashCount, CrashCount::Scope::Pause);
@@ -315,7 +327,7 @@ ScriptContext scriptContext(const CompiledChannel &compiled, ConnectorMessage &m
                                    processing.storage.enabled ? processing.messageId : 0,
                                    message.metaDataId};
         raw.earlierRoutes = earlierRoutes;
-        raw.warnings += damageToPassOn(compiled, processing, message, raw);
+        raw.warnings += damageToPassOn(compiled, processing, message, whole, raw);
         if (raw.sourceMap.contains(MapKey::sourceMessageId))
             raw.run = std::make_shared<const RunRecord>(RunRecord{.imitatesChannelWriter = true});
         return route(*compiled.host, sender, target, byId, std::move(raw));
@@ -364,6 +376,40 @@ ScriptContext readerScriptContext(const CompiledChannel &compiled, const std::st
     return scriptContext(
         compiled, std::make_shared<MessageTrail>(MessageTrail{compiled.config.id, 0, halted}),
         unstored);
+}
+
+void watchOutputOfReader(ScriptContext &context, const CompiledChannel &compiled,
+                         const QByteArray &script)
+{
+    const auto read = std::make_shared<OutputSources>();
+    if (mayEmptyGlobalValue(script))
+        read->received = sharedTextsOf(compiled);
+    context.readOutsideText = [read](const QByteArray &text) {
+        for (const QByteArray &mark : suspectMarksIn(text)) {
+            if (!read->marks.contains(mark))
+                read->marks += mark;
+        }
+    };
+
+    const WordFinder findWords = wordFinder(compiled, read);
+    context.router = [&compiled, findWords, router = context.router](const QString &target,
+                                                                     bool byId, RawMessage routed) {
+        routed.warnings += checkRoutedWords(compiled, findWords, ContentCheck::AllLevels, routed);
+        return router(target, byId, std::move(routed));
+    };
+
+    // The call belongs to none of the messages that the script returns.
+    const auto report = [&compiled, reported = Diagnostics()](const Diagnostic &warning) mutable {
+        if (reported.contains(warning) || compiled.warningPolicy.isOff(warning))
+            return;
+        reported += warning;
+        if (compiled.loggedWarnings->admit(sourceMetaDataId, warning.text()))
+            Log::warning("channel", warning.text(), {{"channel", compiled.config.name}});
+        if (!compiled.warningPolicy.failing({warning}, WarningReach::Itself).isEmpty())
+            compiled.host->sourceFailed(compiled.config.id, failureText({warning}));
+    };
+    context.ownOutput = std::make_shared<OwnOutputGuard>(
+        OwnOutputGuard::Setup{compiled.warningPolicy, findWords, report});
 }
 
 ScriptContext lifecycleScriptContext(const CompiledChannel &compiled, const std::stop_token &halted)

@@ -12,9 +12,10 @@
 namespace millrace {
 
 /// Returns the context for a script that works on `message`. Its `router` waits for `pending`
-/// first, because routing is an external effect.
+/// first, because routing is an external effect. `whole` is set for a postprocessor.
 ScriptContext scriptContext(const CompiledChannel &compiled, ConnectorMessage &message,
-                            const ProcessingContext &processing, PendingCommits &pending);
+                            const ProcessingContext &processing, PendingCommits &pending,
+                            const Message *whole = nullptr);
 /// Sets ScriptContext::warnLater for a script of `connector`, if its message is stored for good.
 void allowLateWarnings(ScriptContext &context, const CompiledChannel &compiled,
                        const ProcessingContext &processing, MetaDataId connector);
@@ -22,6 +23,9 @@ void allowLateWarnings(ScriptContext &context, const CompiledChannel &compiled,
 /// logged, and added to `unstored`.
 ScriptContext readerScriptContext(const CompiledChannel &compiled, const std::stop_token &halted,
                                   ConnectorMessage *unstored = nullptr);
+/// Makes `context` look for words such as `undefined` in what a reader's `script` routes or sends.
+void watchOutputOfReader(ScriptContext &context, const CompiledChannel &compiled,
+                         const QByteArray &script);
 /// Returns the context for the deploy and undeploy scripts.
 ScriptContext lifecycleScriptContext(const CompiledChannel &compiled,
                                      const std::stop_token &halted);

@@ -67,18 +67,6 @@ QByteArray decodedIfBase64(const QByteArray &content)
                                                                    : QByteArray();
 }
 
-QByteArrayList sharedTextsOf(const CompiledChannel &compiled)
-{
-    const ScriptMaps maps = sharedMaps(compiled);
-    QByteArrayList texts = maps.configuration ? textsOfValues(*maps.configuration)
-                                              : QByteArrayList();
-    for (const SharedMap *map : {maps.globalChannel, maps.global}) {
-        if (map)
-            texts += textsOfValues(map->snapshot());
-    }
-    return texts;
-}
-
 // An alert may quote a message, and add lines that are no segments.
 bool addsLinesOfText(const OwnWording &wording)
 {
@@ -130,6 +118,61 @@ bool readsVariable(const QByteArray &script, const QString &name)
             return true;
     }
     return false;
+}
+
+QByteArrayList textsOfRouted(const RawMessage &routed)
+{
+    QByteArrayList texts = textsOfValues(routed.sourceMap);
+    if (routed.form == ContentForm::Text)
+        texts += routed.content;
+    return texts;
+}
+
+// Returns what the target of `router` is told about `damage`.
+Diagnostic warningForTarget(const CompiledChannel &compiled, const Diagnostic &damage)
+{
+    if (isRoutedWord(damage))
+        return damage;
+    if (damage.is("undefined-in-output"_code))
+        return diagnostic("routed-damage/word"_code, {compiled.config.name, wordOf(damage)});
+    return diagnostic("routed-damage/own"_code,
+                      {compiled.config.name, QString::fromUtf8(damage.code)});
+}
+
+std::vector<const ConnectorMessage *> rowsSeenByScript(const ConnectorMessage &message,
+                                                       const Message *whole)
+{
+    std::vector<const ConnectorMessage *> rows{&message};
+    if (whole) {
+        for (const ConnectorMessage &row : whole->connectorMessages)
+            rows.push_back(&row);
+    }
+    return rows;
+}
+
+// A script that runs after a failure may report it, and quote what has failed. The error then has
+// the word too.
+QByteArray errorsOf(const std::vector<const ConnectorMessage *> &rows)
+{
+    QStringList errors;
+    for (const ConnectorMessage *row : rows) {
+        errors << row->processingError << row->responseError;
+        if (row->response)
+            errors << row->response->statusMessage << row->response->error;
+    }
+    return errors.join(u'\n').toUtf8();
+}
+
+// A destination may report the failure of one before it in its chain.
+QByteArrayList errorsQuotedIn(const QByteArray &text, const ConnectorMessage &message)
+{
+    QByteArrayList errors;
+    for (const Value &value : message.responseMap) {
+        if (const Response *response = value.response())
+            errors << response->statusMessage.toUtf8() << response->error.toUtf8();
+    }
+    errors.removeIf([&text](const QByteArray &error) { return !text.contains(error); });
+    return errors;
 }
 
 // Checks the rendered properties of one message.
@@ -400,12 +443,9 @@ Diagnostics checkRouted(const CompiledChannel &compiled, const ProcessingContext
     const OutputCheck check = checkOfScripts(compiled, [&] {
         return withDecodedContent(sourcesAtDestination(compiled, processing, message));
     });
-    QByteArrayList texts = textsOfValues(routed.sourceMap);
-    if (routed.form == ContentForm::Text)
-        texts += routed.content;
 
     Diagnostics warnings;
-    for (const QByteArray &text : std::as_const(texts)) {
+    for (const QByteArray &text : textsOfRouted(routed)) {
         Diagnostics known = knownDamageIn(text, message);
         if (!known.isEmpty() && text == receivedContentOf(compiled, processing, message))
             known.removeIf(std::not_fn(isRoutedWord));
@@ -414,14 +454,70 @@ Diagnostics checkRouted(const CompiledChannel &compiled, const ProcessingContext
                 continue;
             if (each.is("broken-segment"_code) && addsLinesOfText(compiled.wording.own()))
                 continue;
-            if (isRoutedWord(each))
-                warnings += each;
-            else if (each.is("undefined-in-output"_code))
-                warnings += diagnostic("routed-damage/word"_code,
-                                       {compiled.config.name, each.arguments.first()});
-            else
-                warnings += diagnostic("routed-damage/own"_code,
-                                       {compiled.config.name, QString::fromUtf8(each.code)});
+            warnings += warningForTarget(compiled, each);
+        }
+    }
+    return warnings;
+}
+
+WordFinder wordFinder(const CompiledChannel &compiled, const ProcessingContext &processing,
+                      const ConnectorMessage &message, const Message *whole)
+{
+    return [&compiled, &processing, &message, whole](const QByteArray &text) {
+        const std::vector<const ConnectorMessage *> rows = rowsSeenByScript(message, whole);
+        const auto sources = [&] {
+            OutputSources all = withDecodedContent(
+                sourcesAtDestination(compiled, processing, message));
+            all.received += errorsOf(rows);
+            all.received += errorsQuotedIn(text, message);
+            for (const ConnectorMessage *row : rows) {
+                all.marks += runOf(*row).outsideMarks;
+                if (row->response)
+                    all.received += row->response->message;
+            }
+            return all;
+        };
+
+        Diagnostics routed = knownDamageIn(text, message);
+        routed.removeIf([&rows](const Diagnostic &each) {
+            return !isRoutedWord(each) || errorsOf(rows).contains(wordOf(each).toUtf8());
+        });
+        return checkOfScripts(compiled, sources).checkWords(text) + routed;
+    };
+}
+
+WordFinder wordFinder(const CompiledChannel &compiled, std::shared_ptr<const OutputSources> read)
+{
+    return [&compiled, read = std::move(read)](const QByteArray &text) {
+        return checkOfScripts(compiled, [&read] { return *read; }).checkWords(text);
+    };
+}
+
+QString wordOf(const Diagnostic &warning)
+{
+    return isRoutedWord(warning) ? warning.arguments.last() : warning.arguments.first();
+}
+
+QByteArrayList sharedTextsOf(const CompiledChannel &compiled)
+{
+    const ScriptMaps maps = sharedMaps(compiled);
+    QByteArrayList texts = maps.configuration ? textsOfValues(*maps.configuration)
+                                              : QByteArrayList();
+    for (const SharedMap *map : {maps.globalChannel, maps.global}) {
+        if (map)
+            texts += textsOfValues(map->snapshot());
+    }
+    return texts;
+}
+
+Diagnostics checkRoutedWords(const CompiledChannel &compiled, const WordFinder &findWords,
+                             ContentCheck contentCheck, const RawMessage &routed)
+{
+    Diagnostics warnings;
+    for (const QByteArray &text : textsOfRouted(routed)) {
+        for (const Diagnostic &each : findWords(text)) {
+            if (!compiled.warningPolicy.check({each}, contentCheck))
+                warnings += warningForTarget(compiled, each);
         }
     }
     return warnings;

@@ -31,6 +31,23 @@ Diagnostics checkReattached(const CompiledChannel &compiled, const ProcessingCon
 Diagnostics checkRouted(const CompiledChannel &compiled, const ProcessingContext &processing,
                         const ConnectorMessage &message, const RawMessage &routed);
 
+/// Returns a warning for each word such as `undefined` in a text that a script has made, unless the
+/// word has come from outside or is there on purpose. It refers to the arguments it was made with.
+using WordFinder = std::function<Diagnostics(const QByteArray &text)>;
+/// Returns the WordFinder for a script of `message`. `whole` is set for a postprocessor.
+WordFinder wordFinder(const CompiledChannel &compiled, const ProcessingContext &processing,
+                      const ConnectorMessage &message, const Message *whole = nullptr);
+/// Returns the WordFinder for a script without a message. `read` grows while that runs.
+WordFinder wordFinder(const CompiledChannel &compiled, std::shared_ptr<const OutputSources> read);
+/// Returns the word that a warning of a WordFinder is about.
+QString wordOf(const Diagnostic &warning);
+/// Returns the values of the configuration map and the global maps.
+QByteArrayList sharedTextsOf(const CompiledChannel &compiled);
+
+/// Like checkRouted(), but looks only for words, since a report may quote any other damage.
+Diagnostics checkRoutedWords(const CompiledChannel &compiled, const WordFinder &findWords,
+                             ContentCheck contentCheck, const RawMessage &routed);
+
 /// Returns a warning for each word such as `undefined` that the channel has put into the `reply`
 /// to the sender of `source`.
 Diagnostics checkReply(const CompiledChannel &compiled, const ProcessingContext &processing,

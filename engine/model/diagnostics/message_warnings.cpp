@@ -357,8 +357,8 @@ std::vector<DiagnosticType> deliveryWarningRows()
          .choice = LevelChoice::Any,
          .reach = WarningReach::Itself,
          .meaning = "Like `undefined-in-output`, for the reply that a source takes from the "
-                    "response map. The sender gets an error instead, unless a destination or "
-                    "another channel has the message and so could get it twice.",
+                    "response map. The sender gets an error instead, unless [a receiver may have "
+                    "the message](#a-damaged-reply) and so could get it twice.",
          .remedy = "Supply a default in the script that makes the reply, as in `codes[key] || ''`.",
          .texts = {{"", "The reply to the sender has “%1” instead of a value."}}},
         {.code = "early-acknowledgment",

@@ -135,7 +135,19 @@ std::vector<DiagnosticType> outputWarnings()
                    "`JSON.stringify()`.",
          .texts = {{"", "The output has “%1” instead of a value."},
                    {"field", "%2 has “%1” instead of a value."},
-                   {"setting", "The setting \"%2\" has “%1” instead of a value."}}},
+                   {"setting", "The setting \"%2\" has “%1” instead of a value."},
+                   {"call", "The script's %2 has “%1” instead of a value."}}},
+        {.code = "undefined-in-call",
+         .category = DiagnosticCategory::Message,
+         .level = DiagnosticLevel::Fail,
+         .choice = LevelChoice::Any,
+         .reach = WarningReach::Itself,
+         .meaning = "Like `undefined-in-output`, for [what a script has sent by "
+                    "itself](#what-a-script-sends-by-itself) and was not held back.",
+         .remedy = "Supply a default, as in `codes[key] || ''`, and correct what the receiver has "
+                   "got. If that is only a log, put the word log into its file name, or lower the "
+                   "level of this code.",
+         .texts = {{"", "A script's %2 has gone out with “%1” instead of a value."}}},
         {.code = "malformed-json",
          .category = DiagnosticCategory::Message,
          .level = DiagnosticLevel::Fail,

@@ -440,11 +440,31 @@ std::optional<CallAnswer> executeInPreview(JSContext *context, const Statement &
     return answerToSkippedUpdate();
 }
 
+// A query may well be made with a missing key, and find nothing. Returns false with a pending
+// exception if `s` must not run.
+bool admitStatement(JSContext *context, const Statement &s)
+{
+    static const QRegularExpression change(
+        uR"(\A(?:\s|--.*|/\*(?s:.*?)\*/|[{?=])*+(?:insert|update|merge|replace|delete|call|exec|execute))"
+        uR"(\s+(?:(?:or\s+\w+|ignore|into|from)\s+)*([^\s(]*))"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    const QRegularExpressionMatch match = change.match(s.text);
+    if (!match.hasMatch())
+        return true;
+
+    OwnOutput output{OwnOutput::Kind::Statement, match.captured(1), {s.text.toUtf8()}};
+    for (const Value &parameter : s.parameters) {
+        if (const QString *text = parameter.get<QString>())
+            output.texts += text->toUtf8();
+    }
+    return admitOutput(context, output);
+}
+
 template<Wanted wanted>
 JSValue runStatement(JSContext *context, JSValueConst self, int argc, JSValueConst *argv)
 {
     const std::optional<Statement> s = statement(context, self, argc, argv);
-    if (!s)
+    if (!s || !admitStatement(context, *s))
         return JS_EXCEPTION;
     const std::optional<CallAnswer> answer = interceptsCalls(context, s->database->sideEffect())
         ? executeInPreview(context, *s, wanted)

@@ -53,6 +53,10 @@ JSValue sendMailFunction(JSContext *context, JSValueConst, int, JSValueConst *ar
     recipients.removeAll(QString());
     const OutsideCall call{OutsideCall::Kind::Mail, recipients.join(u','),
                            fields->mid(3, 2).join(u"\n\n"_s).toUtf8()};
+    if (!admitOutput(
+            context,
+            {.kind = OwnOutput::Kind::Mail, .texts = {call.target.toUtf8(), *call.content}}))
+        return JS_EXCEPTION;
     if (skipWrite(context, SideEffect::Network, call))
         return JS_UNDEFINED;
 

@@ -81,6 +81,7 @@ JSValue publishDocument(JSContext *context, JSValueConst, int, JSValueConst *arg
     if (!c || !js::toQString(context, argv[0], request.documentType)
         || !js::toQString(context, argv[1], request.recipient)
         || !js::toUtf8(context, argv[2], request.content) || !checkNoUnsupportedCall(context)
+        || !admitOutput(context, {.kind = OwnOutput::Kind::Document, .texts = {request.content}})
         || !prepareEffect(context))
         return JS_EXCEPTION;
 

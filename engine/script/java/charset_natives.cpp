@@ -5,6 +5,7 @@
 #include "engine/script/host/natives.h"
 #include "engine/script/java/java_natives.h"
 #include "engine/script/js/native_function.h"
+#include "engine/script/realm/effects.h"
 #include "engine/text/charset.h"
 
 #include <QScopeGuard>
@@ -48,6 +49,8 @@ JSValue bytesOfText(JSContext *context, JSValueConst, int argc, JSValueConst *ar
         return JS_EXCEPTION;
     const auto freeChars = qScopeGuard([&] { JS_FreeCString(context, chars); });
     const QByteArray text = QByteArray::fromRawData(chars, qsizetype(size));
+    if (OwnOutputCheck *check = ownOutputCheck(context))
+        check->noteEncoded(text);
     return bytesToScript(Host::of(context),
                          arguments.isAbsent(2) ? encodeForScript(context, *charset, text)
                                                : charset->fromUtf8(text));

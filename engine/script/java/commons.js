@@ -212,6 +212,7 @@ const makeParents = (path) => {
     }
 };
 const writeFile = (file, bytes, append) => {
+    native.admitWrite(pathOf(file), bytes, append === true);
     makeParents(pathOf(file));
     const stream = use('java.io.FileOutputStream')(file, append === true);
     stream.write(bytes);

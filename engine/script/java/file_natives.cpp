@@ -142,6 +142,26 @@ bool writeAll(JSContext *context, int fd, QByteArrayView bytes)
     return true;
 }
 
+// admitWrite(path, bytes, isPart): throws if they must not be written; see OwnOutput::Extent.
+JSValue admitWrite(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
+{
+    const OwnOutputCheck *check = ownOutputCheck(context);
+    if (!check)
+        return JS_UNDEFINED;
+
+    const NativeArguments arguments(context, argc, argv);
+    const std::optional<QString> path = arguments.text(0);
+    const std::optional<QByteArray> bytes = path && check->looksAtBytes() ? arguments.bytes(1)
+                                                                          : QByteArray();
+    if (!path || !bytes)
+        return JS_EXCEPTION;
+    const auto extent = JS_ToBool(context, arguments.value(2)) ? OwnOutput::Extent::Part
+                                                               : OwnOutput::Extent::Whole;
+    return admitOutput(context, {OwnOutput::Kind::File, *path, {path->toUtf8()}, *bytes, extent})
+        ? JS_UNDEFINED
+        : JS_EXCEPTION;
+}
+
 // writeHandle(handle, bytes)
 JSValue writeHandle(JSContext *context, JSValueConst, int argc, JSValueConst *argv)
 {
@@ -414,6 +434,7 @@ void addFileNatives(JSContext *context, JSValueConst native)
     addNatives(context, native,
                {{"openFile", openFile, 2},
                 {"readHandle", readHandle, 2},
+                {"admitWrite", admitWrite, 3},
                 {"writeHandle", writeHandle, 2},
                 {"closeHandle", closeHandle, 1},
                 {"availableIn", availableIn, 1},

@@ -89,6 +89,14 @@ OutsideCall outsideCallOf(const HttpRequest &request)
     return call;
 }
 
+OwnOutput ownOutputOf(JSContext *context, const HttpRequest &request)
+{
+    OwnOutput output{.kind = OwnOutput::Kind::Request, .texts = {request.url}};
+    if (const OwnOutputCheck *check = ownOutputCheck(context); check && check->looksAtBytes())
+        output.bytes = request.body.value_or(QByteArray());
+    return output;
+}
+
 Endpoint endpointOfRequest(const HttpRequest &request)
 {
     const QUrl url = QUrl::fromEncoded(request.url);
@@ -160,6 +168,11 @@ JSValue httpRequest(JSContext *context, JSValueConst, int argc, JSValueConst *ar
     std::optional<HttpRequest> request = requestFrom(context,
                                                      NativeArguments(context, argc, argv).value(0));
     if (!request)
+        return JS_EXCEPTION;
+
+    // A lookup may well be made with a missing key, and find nothing.
+    const bool isLookup = request->method == "GET" || request->method == "HEAD";
+    if (!isLookup && !admitOutput(context, ownOutputOf(context, *request)))
         return JS_EXCEPTION;
 
     QString statusLine;

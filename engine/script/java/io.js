@@ -468,7 +468,15 @@ class HandleOutputStream extends OutputStream {
 class FileOutputStream extends HandleOutputStream {
     static signatures = {new: 'String | String boolean'};
     static construct = (file, append) =>
-        new FileOutputStream(openFile(pathOf(file), append? 'append': 'write'));
+        new FileOutputStream(openFile(pathOf(file), append? 'append': 'write'), pathOf(file));
+    constructor(handle, path) {
+        super(handle);
+        const put = this.put;
+        this.put = (bytes) => {
+            native.admitWrite(path, bytes, true);
+            return put(bytes);
+        };
+    }
 }
 
 // Character streams. Subclasses implement takeText(n), which returns about n characters, or

@@ -152,6 +152,7 @@ const charsetOf = (options) =>
     (options.length > 0 && java.isA(options[0], 'java.nio.charset.Charset') ? options.shift()
                                                                             : 'UTF-8');
 const writeTo = (path, bytes, options) => {
+    native.admitWrite(textOf(path), bytes, names(options).includes('APPEND'));
     const handle = openWith(path, options);
     try {
         native.writeHandle(handle, bytes);
@@ -276,7 +277,7 @@ class Files {
         return io('FileInputStream')(textOf(path));
     }
     static newOutputStream(path, ...options) {
-        return new (java.type('java.io.FileOutputStream'))(openWith(path, options));
+        return new (java.type('java.io.FileOutputStream'))(openWith(path, options), textOf(path));
     }
     static newBufferedReader(path, charset) {
         return io('BufferedReader')(io('InputStreamReader')(Files.newInputStream(path), charset));

@@ -185,12 +185,19 @@ def a_damaged_reply_is_withheld_unless_a_receiver_has_the_message(box):
     damaged = "$r('r', 'dose=' + msg.dose);"
     made = "$r('r', ResponseFactory.getSentResponse('dose=' + msg.dose));"
     echo = "$r('r', 'dose=' + msg);"
+    answers = "return 'dose=' + {}.dose;"
+    write = f"FileUtil.write('{box.folder}/kept', false, 'a');"
+    passed = (200, b"dose=undefined")
     # For each channel: its step, destination, response, request, reply and whether it fails.
     cases = {
         "text": (damaged, None, "r", b"a", (500, b""), True),
         "object": (made, None, "r", b"a", (500, b""), True),
-        "delivered": (damaged, http_sender(peer), "r", b"a", (200, b"dose=undefined"), True),
-        "echo": (echo, None, "r", b"undefined", (200, b"dose=undefined"), False),
+        "delivered": (damaged, http_sender(peer), "r", b"a", passed, True),
+        "answered": ("1;", script_writer(answers), "d1", b"a", (500, b""), True),
+        "written": ("1;", script_writer(write + answers), "d1", b"a", passed, True),
+        "buffered": ("1;", script_writer("$gc('k', 'a');" + answers), "d1", b"a", passed, True),
+        "written-by-step": (write + damaged, None, "r", b"a", passed, True),
+        "echo": (echo, None, "r", b"undefined", passed, False),
         "relayed": ("1;", http_sender(answering), "d1", b"a", (200, b"undefined"), False),
     }
     ports = {name: reserve_port() for name in cases}
