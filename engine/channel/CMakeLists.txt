@@ -55,6 +55,7 @@ millrace_add_module(millrace_channel
         monitoring/work_list.cpp
         pending_commits.cpp
         queue/awaited_inputs.cpp
+        queue/credential_guard.cpp
         queue/destination_queue.cpp
         queue/give_up_limit.cpp
         queue/queue_addresses.cpp

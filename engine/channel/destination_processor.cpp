@@ -13,6 +13,7 @@
 #include "engine/channel/hosting/connector_host.h"
 #include "engine/channel/isolation/simulated_destination.h"
 #include "engine/channel/metadata_columns.h"
+#include "engine/channel/queue/credential_guard.h"
 #include "engine/channel/queue/queue_correction.h"
 #include "engine/channel/reprocessing/stored_content.h"
 #include "engine/channel/reprocessing/takeover.h"
@@ -22,6 +23,7 @@
 #include "engine/channel/warnings/recorded_failure.h"
 #include "engine/channel/warnings/send_checks.h"
 #include "engine/channel_xml/xml_tree.h"
+#include "engine/datatype/delimited/delimited_properties.h"
 #include "engine/model/diagnostics/diagnostic_table.h"
 #include "engine/model/message/run_record.h"
 #include "engine/model/testing/outside_call.h"
@@ -72,6 +74,18 @@ private:
     const WorkList::Scope m_listed;
     const Timings::Scope m_timed;
 };
+
+ReceivedInput receivedInputOf(const CompiledChannel &compiled, const ProcessingContext &processing,
+                              const ConnectorMessage &message)
+{
+    ReceivedInput input{sourcesAtDestination(compiled, processing, message).received.first()};
+    const DataTypeConfig &type = compiled.config.source.transformer.inbound;
+    if (type.name != "DELIMITED"_L1)
+        return input;
+    if (const Result<DelimitedProperties> delimited = DelimitedProperties::from(type.properties))
+        input.columnDelimiter = delimited->reading.format.columnDelimiter;
+    return input;
+}
 
 QString missingContentError(const QString &content)
 {
@@ -155,8 +169,10 @@ DestinationProcessor::Processed DestinationProcessor::processInChain()
 
     if (!m_message.raw)
         return endUnsendable(missingContentError(u"source's Encoded"_s));
-    if (transformsInQueue() && !m_destination.sendsDirectly())
+    if (transformsInQueue() && !m_destination.sendsDirectly()) {
+        noteServerOfUnbuilt(m_compiled, m_destination, m_message);
         return queueUnsent();
+    }
 
     const auto verdict = transform();
     if (verdict == FilterTransformer::Verdict::Failed && isInterrupted())
@@ -327,8 +343,14 @@ Result<OutgoingContent> DestinationProcessor::buildContent()
     const OutgoingProperties &outgoing = m_destination.properties();
     Diagnostics warnings;
     QStringList unsetCredentials;
+    std::optional<ReceivedInput> input;
+    const auto readInput = [this, &input] {
+        if (!input)
+            input = receivedInputOf(m_compiled, m_processing, m_message);
+        return *input;
+    };
     const auto properties = outgoing.render({&m_message, sharedMaps(m_compiled)}, warnings,
-                                            unsetCredentials);
+                                            unsetCredentials, readInput);
     if (!properties)
         return properties.error();
     for (const Diagnostic &warning : std::as_const(warnings))
@@ -337,9 +359,9 @@ Result<OutgoingContent> DestinationProcessor::buildContent()
         editRun(m_message).credentialsDigest.replace(
             0, ChannelInputs::digestBytes,
             m_compiled.inputs.digestOf(outgoing.credentialsIn(**properties)));
+        RETURN_IF_ERROR(
+            guardConfiguredCredentials(m_compiled, m_destination, **properties, m_message));
     }
-    if (m_settings.queueEnabled)
-        RETURN_IF_ERROR(guardConfiguredCredentials(m_compiled, outgoing, **properties, m_message));
 
     const auto toSent = [&outgoing, rendered = *properties] {
         return Content{outgoing.toSent(*rendered), {}};
@@ -400,8 +422,7 @@ Result<OutgoingContent> DestinationProcessor::restoreContent(const QByteArray &s
     ASSIGN_OR_RETURN(PropertyTree properties,
                      m_destination.properties().fromSent(sent, {&m_message, sharedMaps(m_compiled)},
                                                          unsetCredentials));
-    RETURN_IF_ERROR(
-        guardConfiguredCredentials(m_compiled, m_destination.properties(), properties, m_message));
+    RETURN_IF_ERROR(guardConfiguredCredentials(m_compiled, m_destination, properties, m_message));
     return OutgoingContent{std::make_shared<const PropertyTree>(std::move(properties)),
                            unsetCredentials};
 }

@@ -2,42 +2,15 @@
 #include "engine/channel/reprocessing/stored_content.h"
 
 #include "engine/channel/compiled_channel.h"
+#include "engine/channel/queue/credential_guard.h"
 #include "engine/channel/warnings/message_warnings.h"
 #include "engine/channel_xml/xml_tree.h"
 #include "engine/model/message/earlier_runs.h"
 #include "engine/model/scripts/script_text.h"
 
-#include <QRegularExpression>
-
 namespace millrace {
 
 namespace {
-
-// RunRecord::credentialsDigest begins with the digest of the rendered credentials. If the
-// configuration map has named the server, digests follow of that server, of the map's values in the
-// credentials, and of each key that has named it.
-enum DigestPart : qsizetype { OfSentCredentials, OfServer, OfConfiguredCredentials, OfFirstKey };
-
-QByteArray digestPart(const QByteArray &digests, qsizetype part)
-{
-    return digests.mid(part * ChannelInputs::digestBytes, ChannelInputs::digestBytes);
-}
-
-QByteArrayList configuredCredentials(const OutgoingProperties &properties,
-                                     const ValueMap &configuration)
-{
-    const QString templates = QString::fromUtf8(properties.credentials().join(' '));
-    QByteArrayList values;
-    for (auto entry = configuration.begin(); entry != configuration.end(); ++entry) {
-        const bool isUsed = templates.contains(entry.key())
-            && templates.contains(
-                QRegularExpression(uR"((\$!?\{?|['"]|&(apos|quot);)%1(?![\w-]))"_s.arg(
-                    QRegularExpression::escape(entry.key()))));
-        if (isUsed)
-            values += entry->toText().toUtf8();
-    }
-    return values;
-}
 
 // Returns the variables that a Channel Writer passes on.
 QStringList passedVariableNames(const PropertyTree &sent)
@@ -53,17 +26,9 @@ QStringList passedVariableNames(const PropertyTree &sent)
 // Sent content has only the names of these variables. The connector reads their values as it sends.
 QStringList variablesReadBySend(const PropertyTree &sent)
 {
-    constexpr std::pair<const char *, const char *> switchedVariables[] = {
-        {"useHeadersVariable", "headersVariable"},
-        {"isUseHeadersVariable", "headersVariable"},
-        {"useParametersVariable", "parametersVariable"},
-        {"isUseAttachmentsVariable", "attachmentsVariable"}};
-
-    QStringList names = passedVariableNames(sent);
-    for (const auto &[switchKey, nameKey] : switchedVariables) {
-        if (sent.flag(switchKey, false))
-            names += sent.trimmed(nameKey);
-    }
+    QStringList names = passedVariableNames(sent) + tableVariablesOf(sent);
+    if (sent.flag("isUseAttachmentsVariable", false))
+        names += sent.trimmed("attachmentsVariable");
     names.removeAll(QString());
     return names;
 }
@@ -146,49 +111,6 @@ Result<bool> updateAddress(ConnectorMessage &row, const OutgoingProperties &prop
     row.sent->data = change->sent;
     editRun(row).addressDigest = properties.addressDigest();
     return true;
-}
-
-Result<void> guardConfiguredCredentials(const CompiledChannel &compiled,
-                                        const OutgoingProperties &properties,
-                                        const PropertyTree &rendered, ConnectorMessage &row)
-{
-    const QByteArray recorded = runOf(row).credentialsDigest;
-    if (recorded.isEmpty() || !properties.hasVariableServer())
-        return {};
-    const std::shared_ptr<const ValueMap> configuration = compiled.configurationMap->current();
-    const QByteArrayList credentials = configuredCredentials(properties, *configuration);
-    const QString server = credentials.isEmpty() ? QString() : properties.serverOf(rendered);
-    if (server.isEmpty())
-        return {};
-
-    const QByteArray ofServer = compiled.inputs.digestOf({server.toUtf8()});
-    const QByteArray ofCredentials = compiled.inputs.digestOf(credentials);
-    QByteArrayList ofKeys;
-    for (const QString &key : properties.keysThatName(server, *configuration))
-        ofKeys += compiled.inputs.digestOf({key.toUtf8()});
-
-    bool hasMoved = false;
-    if (digestPart(recorded, OfServer) == ofServer) {
-        for (qsizetype part = OfFirstKey; !digestPart(recorded, part).isEmpty(); ++part)
-            hasMoved = hasMoved || !ofKeys.contains(digestPart(recorded, part));
-    }
-    if (!hasMoved) {
-        QByteArray digests = digestPart(recorded, OfSentCredentials);
-        if (!ofKeys.isEmpty())
-            digests += ofServer + ofCredentials + ofKeys.join();
-        editRun(row).credentialsDigest = digests;
-    } else if (digestPart(recorded, OfConfiguredCredentials) != ofCredentials) {
-        return Error{ErrorCode::Busy,
-                     u"The message was queued for %1, but the configuration map now has another "
-                     "server and other credentials. Process the message again, or restore the "
-                     "address."_s.arg(server)};
-    }
-    return {};
-}
-
-QByteArray digestOfSentCredentials(const RunRecord &run)
-{
-    return digestPart(run.credentialsDigest, OfSentCredentials);
 }
 
 StoredContentCheck::StoredContentCheck(const CompiledChannel &deployed)

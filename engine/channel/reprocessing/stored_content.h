@@ -28,15 +28,6 @@ StateBeforeSend stateBeforeSend(const ConnectorMessage &row);
 Result<bool> updateAddress(ConnectorMessage &row, const OutgoingProperties &properties,
                            const ScriptMaps &sharedMaps);
 
-/// Keeps the credentials of the configuration map from a server that a script took from that map,
-/// and that is no longer there. Call it before each attempt that sends `row` with the `rendered`
-/// properties. It notes in `row` what the map has, and fails with Busy if both have changed since.
-Result<void> guardConfiguredCredentials(const CompiledChannel &compiled,
-                                        const OutgoingProperties &properties,
-                                        const PropertyTree &rendered, ConnectorMessage &row);
-/// Returns the RunRecord::credentialsDigest of `run` without what that function has noted.
-QByteArray digestOfSentCredentials(const RunRecord &run);
-
 /// What is known about sending the stored content of one failure.
 struct StoredContentVerdict
 {

@@ -6,6 +6,7 @@
 #include "engine/channel/content_removal.h"
 #include "engine/channel/destination_chain.h"
 #include "engine/channel/faults/unfinished_message.h"
+#include "engine/channel/queue/credential_guard.h"
 #include "engine/channel/reprocessing/kept_runs.h"
 #include "engine/channel/reprocessing/stored_content.h"
 #include "engine/channel/reprocessing/takeover.h"
@@ -94,7 +95,10 @@ ConnectorMessage StoredContentSender::rowWithContentOf(const ConnectorMessage &f
     RunRecord &run = editRun(row);
     run.inputs = failedRun.inputs;
     run.addressDigest = failedRun.addressDigest;
-    run.credentialsDigest = digestOfSentCredentials(failedRun); // The plan has named the server.
+    // After an edit, the user has confirmed the server. A plan does not see the global maps.
+    run.credentialsDigest = m_compiled.inputs.editsSince(failedRun.inputs).empty()
+        ? failedRun.credentialsDigest
+        : digestOfSentCredentials(failedRun);
     run.inexactKeys = failedRun.inexactKeys;
     run.hasInexactMapsAtSend = failedRun.hasInexactMapsAtSend;
     run.addedAttachments = state.addedAttachments;

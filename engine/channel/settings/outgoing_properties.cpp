@@ -356,7 +356,82 @@ Diagnostic tokenWarning(const PropertySpec &spec, const QByteArray &text)
                       {spec.label});
 }
 
+// Returns whether `content` has `value` as some of its fields.
+bool hasAsFields(const QByteArray &content, const QByteArray &value, char separator)
+{
+    return !beginsLikeJson(content)
+        && (content.contains(QByteArray(separator + value))
+            || content.contains(QByteArray(value + separator)));
+}
+
+// Other text does not show where its values end. It has `value` if it contains all of that.
+QByteArrayList valuesOfInput(const ReceivedInput &input, const QByteArray &value, char separator)
+{
+    if (!input.columnDelimiter.isEmpty()) {
+        QByteArray columns = input.content;
+        return columns.replace(input.columnDelimiter, "\n")
+            .replace('\r', '\n')
+            .replace('"', "")
+            .split('\n');
+    }
+    if (std::optional<QByteArrayList> values = valuesOfDocument(input.content))
+        return std::move(*values);
+    if (input.content.contains(value) && !hasAsFields(input.content, value, separator))
+        return {value};
+    return {};
+}
+
+// The variables of a routed message are the work of a script.
+QByteArrayList valuesBesideContent(const ValueMap &sourceMap)
+{
+    QByteArrayList values;
+    if (sourceMap.contains(MapKey::sourceMessageId))
+        return values;
+    for (const Value &each : sourceMap)
+        values += each.toText().toUtf8();
+    return values;
+}
+
 } // namespace
+
+QStringList tableVariablesOf(const PropertyTree &properties)
+{
+    constexpr std::pair<const char *, const char *> switchedVariables[] = {
+        {"useHeadersVariable", "headersVariable"},
+        {"isUseHeadersVariable", "headersVariable"},
+        {"useParametersVariable", "parametersVariable"}};
+
+    QStringList names;
+    for (const auto &[switchKey, nameKey] : switchedVariables) {
+        if (properties.flag(switchKey, false))
+            names += properties.trimmed(nameKey);
+    }
+    return names;
+}
+
+QByteArray tableWithCredentials(const QString &name, const TemplateScope &scope)
+{
+    // An object of JavaScript is written as JSON, and a map of Java as {name=value}.
+    static const QRegularExpression entryName(uR"([{,]\s*["]?([\w.-]+)["]?[:=])"_s);
+    const QString table = valueInMaps(name, scope).toText();
+    for (const QRegularExpressionMatch &match : entryName.globalMatch(table)) {
+        if (isCredentialName(match.captured(1).toUtf8()))
+            return table.toUtf8();
+    }
+    return {};
+}
+
+Value valueInMaps(const QString &name, const TemplateScope &scope)
+{
+    if (const ConnectorMessage *m = scope.message) {
+        for (const ValueMap *map :
+             {&m->responseMap, &m->connectorMap, &m->channelMap, &m->sourceMap}) {
+            if (const auto found = map->find(name); found != map->end())
+                return *found;
+        }
+    }
+    return scope.maps.shared(name);
+}
 
 // Reuses rendered properties, since copying all settings costs more than rendering the templates.
 class OutgoingProperties::SpareTrees : public std::enable_shared_from_this<SpareTrees>
@@ -518,19 +593,23 @@ Result<void> OutgoingProperties::checkSetting(const Setting &setting,
     return refusedSetting(setting.spec, problem);
 }
 
-// That is so if the channel's author has written the separator, if the message has these fields, or
-// if no value of the message has a separator.
-bool OutgoingProperties::isSeveralFields(const Setting &setting, const TemplateScope &scope,
-                                         const QByteArray &value, char separator) const
+// A value is one field, unless the channel's author has written it, the message has these fields,
+// or a script may have put it together.
+QByteArrayList OutgoingProperties::fieldsOf(const Setting &setting, const TemplateScope &scope,
+                                            const ReceivedInputReader &received,
+                                            const QByteArray &value, char separator) const
 {
     const auto hasTheFields = [&](const std::optional<Content> &content) {
-        return content && !beginsLikeJson(content->data)
-            && (content->data.contains(QByteArray(separator + value))
-                || content->data.contains(QByteArray(value + separator)));
+        return content && hasAsFields(content->data, value, separator);
     };
     const bool isConfigured = scope.maps.configuration
         && std::ranges::contains(*scope.maps.configuration, QString::fromUtf8(value),
                                  &Value::toText);
+    if (isConfigured || m_configured.value(setting.spec.key).contains(value)
+        || (scope.message
+            && (hasTheFields(scope.message->raw) || hasTheFields(scope.message->encoded))))
+        return {};
+
     const auto hasItInAValue = [separator](const std::optional<Content> &content) {
         if (!content)
             return false;
@@ -538,28 +617,52 @@ bool OutgoingProperties::isSeveralFields(const Setting &setting, const TemplateS
                                                : content->data.contains(separator);
     };
     const auto cameBesideContent = [&](const ValueMap &sourceMap) {
-        return !sourceMap.contains(MapKey::sourceMessageId)
-            && std::ranges::any_of(sourceMap, [&](const Value &each) {
-                   return each.toText().contains(QString::fromUtf8(value));
-               });
+        return std::ranges::any_of(valuesBesideContent(sourceMap),
+                                   [&](const QByteArray &each) { return each.contains(value); });
     };
     const bool mayBeReceived = !scope.message || hasItInAValue(scope.message->raw)
         || hasItInAValue(scope.message->encoded) || cameBesideContent(scope.message->sourceMap);
     const bool hasOwnSeparator = value.contains(separator) && !mayBeReceived;
-    return hasOwnSeparator || isConfigured || m_wording.mayHaveJoined(value, separator)
-        || m_configured.value(setting.spec.key).contains(value)
-        || (scope.message
-            && (hasTheFields(scope.message->raw) || hasTheFields(scope.message->encoded)));
+    if (!hasOwnSeparator && !m_wording.mayHaveJoined(value, separator))
+        return {value};
+
+    // A script that takes values apart at the separator may mean their parts as fields.
+    if (!received || !scope.message || m_wording.maySplitAt(separator))
+        return {};
+    const QByteArrayList fields = splitAtOwnSeparators(scope, received(), value, separator);
+    return fields.size() > value.count(separator) ? QByteArrayList() : fields;
+}
+
+// Splits `value` at the separators that are not known to be within a received value.
+QByteArrayList OutgoingProperties::splitAtOwnSeparators(const TemplateScope &scope,
+                                                        const ReceivedInput &received,
+                                                        const QByteArray &value,
+                                                        char separator) const
+{
+    QByteArrayList known = valuesOfInput(received, value, separator)
+        + valuesBesideContent(scope.message->sourceMap);
+    const auto hasSeparator = [separator](const QByteArray &each) {
+        return each.contains(separator);
+    };
+    if (std::ranges::none_of(known, hasSeparator))
+        return {};
+
+    for (const QByteArray &literal : m_wording.own().literals)
+        known += literal.split(separator);
+    for (const Value &each : scope.maps.configuration ? *scope.maps.configuration : ValueMap())
+        known += each.toText().toUtf8().split(separator);
+    return splitBetweenValues(value, separator, known);
 }
 
 // Returns a warning if a value may also be meant as syntax.
 std::optional<Diagnostic> OutgoingProperties::escapeValues(const Setting &setting,
                                                            const TemplateScope &scope,
+                                                           const ReceivedInputReader &received,
                                                            RenderedText &rendered) const
 {
     if (isContentTarget(setting.target)) {
         escapeValuesInHl7(rendered, [&](const QByteArray &value, char separator) {
-            return isSeveralFields(setting, scope, value, separator);
+            return fieldsOf(setting, scope, received, value, separator);
         });
         const bool isXml = setting.spec.key == m_type.payloadKey && hasXmlPayload();
         return escapeValuesInContent(rendered, isXml ? ContentSyntax::Xml : ContentSyntax::Any,
@@ -575,7 +678,8 @@ std::optional<Diagnostic> OutgoingProperties::escapeValues(const Setting &settin
 Result<PropertyTree> OutgoingProperties::renderSetting(const Setting &setting,
                                                        const TemplateScope &scope,
                                                        Diagnostics *warnings,
-                                                       QStringList *unsetCredentials) const
+                                                       QStringList *unsetCredentials,
+                                                       const ReceivedInputReader &received) const
 {
     const auto isUsed = [&] { return isInUse(setting.spec, m_type, m_configured); };
     PropertyTree root = *m_configured.find(setting.spec.key);
@@ -618,7 +722,7 @@ Result<PropertyTree> OutgoingProperties::renderSetting(const Setting &setting,
         }
         const std::optional<Diagnostic> ambiguity = isCredential
             ? std::nullopt
-            : escapeValues(setting, scope, rendered);
+            : escapeValues(setting, scope, received, rendered);
         if (warnings && ambiguity && isUsed())
             *warnings += *ambiguity;
         RETURN_IF_ERROR(checkSetting(setting, rendered));
@@ -662,7 +766,8 @@ Result<PropertyTree> OutgoingProperties::renderPath(const Setting &setting,
 }
 
 Result<std::shared_ptr<const PropertyTree>> OutgoingProperties::render(
-    const TemplateScope &scope, Diagnostics &warnings, QStringList &unsetCredentials) const
+    const TemplateScope &scope, Diagnostics &warnings, QStringList &unsetCredentials,
+    const ReceivedInputReader &received) const
 {
     const std::shared_ptr<PropertyTree> properties = m_spareTrees->take(m_configured);
     TemplateScope pathScope;
@@ -678,9 +783,9 @@ Result<std::shared_ptr<const PropertyTree>> OutgoingProperties::render(
         if (setting.templates.empty())
             continue;
         ASSIGN_OR_RETURN(PropertyTree element,
-                         isPathTarget(setting.target)
-                             ? renderPath(setting, pathScope, warnings)
-                             : renderSetting(setting, scope, &warnings, &unsetCredentials));
+                         isPathTarget(setting.target) ? renderPath(setting, pathScope, warnings)
+                                                      : renderSetting(setting, scope, &warnings,
+                                                                      &unsetCredentials, received));
         *properties->find(setting.spec.key) = std::move(element);
     }
     return std::shared_ptr<const PropertyTree>(properties);
@@ -740,7 +845,12 @@ Result<PropertyTree> OutgoingProperties::fromSent(const QByteArray &sent,
     if (sent.contains('$'))
         refreshStartVariables(*properties, m_configured, m_type.properties);
     refreshLoginOptions(*properties, m_configured, m_type.properties);
-    bool hasCredentials = m_configured.flag(oAuthSwitchKey, false);
+    // A table in the message's own maps still has the credentials that it was queued with.
+    const auto hasCurrentCredentials = [&scope](const QString &name) {
+        return needsGlobalMap(name, scope) && !tableWithCredentials(name, scope).isEmpty();
+    };
+    bool hasCredentials = m_configured.flag(oAuthSwitchKey, false)
+        || std::ranges::any_of(tableVariablesOf(*properties), hasCurrentCredentials);
     for (const Setting &setting : m_settings) {
         PropertyTree *stored = properties->find(setting.spec.key);
         if (!stored)
@@ -928,47 +1038,14 @@ QString OutgoingProperties::serverOf(const PropertyTree &properties) const
     return QString::fromUtf8(host + ':' + port);
 }
 
-static bool hasVariableNamed(const PropertyTree &settings, const QByteArray &name)
+QByteArrayList OutgoingProperties::serverTemplates() const
 {
-    return settings.text.contains(QByteArray('{' + name + '}'))
-        || std::ranges::any_of(settings.children, [&name](const PropertyTree &child) {
-               return hasVariableNamed(child, name);
-           });
-}
-
-QStringList OutgoingProperties::keysThatName(const QString &server,
-                                             const ValueMap &configuration) const
-{
-    const qsizetype colon = server.lastIndexOf(u':');
-    const QString host = colon < 0 ? server : server.first(colon);
-    const QString port = colon < 0 ? server : server.sliced(colon + 1);
-    const QByteArrayList literals = m_wording.own().literals;
-
-    // Other channels may have keys for the same server. Those count only if no script of this one
-    // names a key or the server, as with $cfg(site + 'Url').
-    QStringList named;
-    QStringList others;
-    for (auto entry = configuration.begin(); entry != configuration.end(); ++entry) {
-        const QString value = entry->toText().trimmed();
-        if (value != port && !value.contains(host))
-            continue;
-        const QString place = value.contains(u"://")
-            ? QString::fromUtf8(serverInUrl(maskedUrl(value.toUtf8())))
-            : value.section(u'/', 0, 0);
-        const bool namesHost = place == server || place == host
-            || value.section(u"://"_s, 1) == host;
-        const QByteArray key = entry.key().toUtf8();
-        if ((literals.contains(key) || hasVariableNamed(m_configured, key))
-            && (namesHost || value == port))
-            named += entry.key();
-        else if (namesHost)
-            others += entry.key();
+    QByteArrayList templates;
+    for (const Setting &setting : m_settings) {
+        if (isServerTarget(setting.target) && !setting.templates.empty())
+            templates += setting.templates.front().text.source();
     }
-
-    const auto hasHost = [bytes = host.toUtf8()](const QByteArray &each) {
-        return each.contains(bytes);
-    };
-    return !named.isEmpty() || std::ranges::any_of(literals, hasHost) ? named : others;
+    return templates;
 }
 
 QByteArrayList OutgoingProperties::credentialsIn(const PropertyTree &properties) const

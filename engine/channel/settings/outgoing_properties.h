@@ -13,6 +13,24 @@
 
 namespace millrace {
 
+/// What the source of a channel has received for a message.
+struct ReceivedInput
+{
+    QByteArray content;
+    QByteArray columnDelimiter = {}; ///< Set only if the source reads delimited text.
+};
+/// Is called only if it is needed, because it may have to read the store.
+using ReceivedInputReader = std::function<ReceivedInput()>;
+
+/// Returns the variables that take the place of tables, such as the headers, in `properties`. The
+/// connector reads them as it sends. Reentrant.
+QStringList tableVariablesOf(const PropertyTree &properties);
+/// Returns the value of the variable `name` as text if it is a table with a credential, and
+/// otherwise nothing. Reentrant.
+QByteArray tableWithCredentials(const QString &name, const TemplateScope &scope);
+/// Returns the value that the maps of `scope` have for `name`, or null. Reentrant.
+Value valueInMaps(const QString &name, const TemplateScope &scope);
+
 /// Renders a destination's properties for a message, and converts them to and from Sent content,
 /// which holds no credentials. Each setting is treated according to its TemplateTarget.
 ///
@@ -31,10 +49,10 @@ public:
     /// each variable that is left as text. If that is in a credential for the peer, adds the
     /// setting's label to `unsetCredentials` instead. Fails with Invalid, naming the setting, if a
     /// template fails, any other security setting stays unresolved, or message data would become
-    /// syntax.
-    Result<std::shared_ptr<const PropertyTree>> render(const TemplateScope &scope,
-                                                       Diagnostics &warnings,
-                                                       QStringList &unsetCredentials) const;
+    /// syntax. `received` tells the separators that a sender wrote from those of a script.
+    Result<std::shared_ptr<const PropertyTree>> render(
+        const TemplateScope &scope, Diagnostics &warnings, QStringList &unsetCredentials,
+        const ReceivedInputReader &received = {}) const;
     /// Returns the keys of the settings into which attachments may be reinserted.
     const std::vector<QByteArray> &contentKeys() const { return m_contentKeys; }
     /// Returns the keys of the content, and of the other settings in use that have variables.
@@ -77,9 +95,8 @@ public:
     /// Returns the server that rendered or stored `properties` go to, as "host:port", or without
     /// the port if they name none. Returns an empty string if they have no server.
     QString serverOf(const PropertyTree &properties) const;
-    /// Returns the keys of the `configuration` map from which a script may have taken `server`,
-    /// which is a result of serverOf().
-    QStringList keysThatName(const QString &server, const ValueMap &configuration) const;
+    /// Returns the settings that name the server and have variables, as they are configured.
+    QByteArrayList serverTemplates() const;
     /// Returns the credentials for the receiver, including those in headers and URLs, as they are
     /// configured. They are only good for comparing, and are secret.
     QByteArrayList credentials() const { return credentialsIn(m_configured); }
@@ -118,12 +135,17 @@ private:
     void addUndeclaredPasswords(const PropertyTree &parent, const QByteArray &prefix);
     Result<void> checkSetting(const Setting &setting, const RenderedText &rendered) const;
     std::optional<Diagnostic> escapeValues(const Setting &setting, const TemplateScope &scope,
+                                           const ReceivedInputReader &received,
                                            RenderedText &rendered) const;
-    bool isSeveralFields(const Setting &setting, const TemplateScope &scope,
-                         const QByteArray &value, char separator) const;
+    QByteArrayList fieldsOf(const Setting &setting, const TemplateScope &scope,
+                            const ReceivedInputReader &received, const QByteArray &value,
+                            char separator) const;
+    QByteArrayList splitAtOwnSeparators(const TemplateScope &scope, const ReceivedInput &received,
+                                        const QByteArray &value, char separator) const;
     Result<PropertyTree> renderSetting(const Setting &setting, const TemplateScope &scope,
                                        Diagnostics *warnings = nullptr,
-                                       QStringList *unsetCredentials = nullptr) const;
+                                       QStringList *unsetCredentials = nullptr,
+                                       const ReceivedInputReader &received = {}) const;
     Result<PropertyTree> renderPath(const Setting &setting, const TemplateScope &scope,
                                     Diagnostics &warnings) const;
     RenderedText trace(const Setting &setting, const TemplateScope &scope) const;

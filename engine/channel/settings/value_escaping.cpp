@@ -7,8 +7,10 @@
 #include "engine/model/secrets/credentials.h"
 #include "engine/text/json_tree.h"
 #include "engine/text/xml/xml_escaping.h"
+#include "engine/text/xml/xml_reader.h"
 
 #include <QRegularExpression>
+#include <QSet>
 
 #include <algorithm>
 
@@ -328,6 +330,66 @@ bool movesLaterField(const RenderedText &hl7, ValueSpan span, char separator)
     return !suppliesSeparator;
 }
 
+// The values of a received message
+
+void addValuesOfJson(const JsonNode &node, QByteArrayList &values)
+{
+    for (const JsonNode &child : node.children)
+        addValuesOfJson(child, values);
+    if (const std::optional<QString> text = unquoteJson(node.scalar))
+        values += text->toUtf8();
+    else if (node.kind == JsonNode::Kind::Scalar)
+        values += node.scalar;
+}
+
+std::optional<QByteArrayList> valuesOfXml(const QByteArray &xml)
+{
+    QByteArrayList values;
+    for (XmlReader reader(xml);;) {
+        switch (reader.next()) {
+        case XmlReader::Token::Start:
+            for (const auto &attribute : reader.attributes())
+                values += attribute.second;
+            break;
+        case XmlReader::Token::Text: values += reader.text().toByteArray(); break;
+        case XmlReader::Token::End: break;
+        case XmlReader::Token::EndOfDocument: return values;
+        case XmlReader::Token::Bad: return std::nullopt;
+        }
+    }
+}
+
+QByteArrayList valuesOfHl7(QByteArray hl7, Hl7Marks marks)
+{
+    for (const char delimiter : {'^', '~', '&', '\r', '\n'})
+        hl7.replace(delimiter, marks.separator);
+    const QByteArray escaped = QByteArray(1, marks.escape) + 'F' + marks.escape;
+    QByteArrayList values = hl7.split(marks.separator);
+    for (QByteArray &value : values)
+        value.replace(escaped, QByteArray(1, marks.separator));
+    return values;
+}
+
+// A step may have trimmed a value, or changed its case.
+QString comparableValue(const QByteArray &value)
+{
+    return QString::fromUtf8(value).trimmed().toCaseFolded();
+}
+
+// Returns the last word of `before` and the first of `after`.
+std::pair<QString, QString> adjacentWords(const QByteArray &before, const QByteArray &after)
+{
+    const auto firstWord = [](auto begin, auto end) {
+        const auto isOfWord = [](QChar c) { return c.isLetterOrNumber(); };
+        QString word;
+        for (auto at = std::find_if(begin, end, isOfWord); at != end && isOfWord(*at); ++at)
+            word += *at;
+        return word;
+    };
+    const QString left = comparableValue(before), right = comparableValue(after);
+    return {firstWord(left.rbegin(), left.rend()), firstWord(right.begin(), right.end())};
+}
+
 } // namespace
 
 std::optional<Diagnostic> escapeValuesInContent(RenderedText &content, ContentSyntax syntax,
@@ -353,7 +415,7 @@ std::optional<Diagnostic> escapeValuesInContent(RenderedText &content, ContentSy
     return {};
 }
 
-void escapeValuesInHl7(RenderedText &content, const IsSeveralFields &isSeveralFields)
+void escapeValuesInHl7(RenderedText &content, const Hl7FieldsOfValue &fieldsOf)
 {
     // This spares a message that is inserted whole any search.
     const auto isInside = [&content](ValueSpan span) {
@@ -362,19 +424,84 @@ void escapeValuesInHl7(RenderedText &content, const IsSeveralFields &isSeveralFi
     if (std::ranges::none_of(content.data, isInside))
         return;
     const std::optional<Hl7Marks> marks = hl7MarksOf(content.text);
-    const auto needsEscapes = [&](ValueSpan span) {
-        return movesLaterField(content, span, marks->separator)
-            && !isSeveralFields(valueAt(content, span), marks->separator);
+    const auto movesField = [&](ValueSpan span) {
+        return movesLaterField(content, span, marks->separator);
     };
-    if (!marks || std::ranges::none_of(content.data, needsEscapes))
+    if (!marks || std::ranges::none_of(content.data, movesField))
         return;
 
     content.changeValues([&](ValueSpan span) {
-        if (!needsEscapes(span))
-            return valueAt(content, span);
-        return escapedWithinField(valueAt(content, span), QByteArray(1, marks->separator),
-                                  QByteArray(1, marks->escape), LineFeeds::EndSegments);
+        const QByteArray value = valueAt(content, span);
+        QByteArrayList fields = movesField(span) ? fieldsOf(value, marks->separator)
+                                                 : QByteArrayList();
+        for (QByteArray &field : fields) {
+            field = escapedWithinField(field, QByteArray(1, marks->separator),
+                                       QByteArray(1, marks->escape), LineFeeds::EndSegments);
+        }
+        return fields.isEmpty() ? value : fields.join(marks->separator);
     });
+}
+
+std::optional<QByteArrayList> valuesOfDocument(const QByteArray &content)
+{
+    if (const std::optional<Hl7Marks> marks = hl7MarksOf(content))
+        return valuesOfHl7(content, *marks);
+
+    const QByteArrayView start = QByteArrayView(content).trimmed();
+    std::optional<QByteArrayList> outer;
+    if (start.startsWith('<')) {
+        outer = valuesOfXml(content);
+    } else if (start.startsWith('{') || start.startsWith('[')) {
+        if (const Result<JsonNode> json = parseJson(content))
+            addValuesOfJson(*json, outer.emplace());
+    }
+    if (!outer)
+        return std::nullopt;
+
+    QByteArrayList values;
+    for (const QByteArray &value : std::as_const(*outer)) {
+        // The separators of an embedded message are within none of its values.
+        const std::optional<Hl7Marks> marks = value.size() > 3 ? hl7MarksOf(value) : std::nullopt;
+        values += marks ? valuesOfHl7(value, *marks) : QByteArrayList{value};
+    }
+    return values;
+}
+
+QByteArrayList splitBetweenValues(const QByteArray &value, char separator,
+                                  const QByteArrayList &known)
+{
+    QSet<QString> byThemselves;
+    QSet<std::pair<QString, QString>> withinValues;
+    const QString whole = comparableValue(value);
+    for (const QByteArray &each : known) {
+        const QString text = comparableValue(each);
+        if (!each.contains(separator)) {
+            byThemselves += text;
+            continue;
+        }
+        // A step may have cut it within a word.
+        const QByteArrayList parts = (text.startsWith(whole) ? value : each).split(separator);
+        for (qsizetype i = 1; i < parts.size(); ++i)
+            withinValues += adjacentWords(parts[i - 1], parts[i]);
+    }
+    byThemselves.remove(QString());
+
+    const QByteArrayList parts = value.split(separator);
+    QByteArrayList fields{parts.first()};
+    bool isWithinValue = false;
+    for (qsizetype i = 1; i < parts.size(); ++i) {
+        const auto words = adjacentWords(parts[i - 1], parts[i]);
+        // Without words it can only continue a value, as the second of "a|||b" does.
+        const bool hasWords = !words.first.isEmpty() || !words.second.isEmpty();
+        isWithinValue = (hasWords || isWithinValue) && withinValues.contains(words)
+            && !byThemselves.contains(comparableValue(parts[i - 1]))
+            && !byThemselves.contains(comparableValue(parts[i]));
+        if (isWithinValue)
+            fields.last().append(separator).append(parts[i]);
+        else
+            fields += parts[i];
+    }
+    return fields;
 }
 
 void escapeValuesInUrl(RenderedText &url)

@@ -54,6 +54,31 @@ QByteArrayList literalsOfScript(const QByteArray &script)
     return literals;
 }
 
+// Returns the texts at which a script may take others apart.
+QByteArrayList splittersOfScript(const QByteArray &script)
+{
+    const ScriptTokens tokens(script);
+    QByteArrayList splitters;
+    QByteArrayList quoted;
+    bool splitsAtVariable = false;
+    for (size_t at = 1; at < tokens.size(); ++at) {
+        const ScriptToken &token = tokens[at];
+        const bool isSought = tokens.is(at - 1, "(")
+            && tokens[at - 2].isOneOf("split indexOf lastIndexOf RegExp");
+        if (token.kind != e4x::TokenKind::String) {
+            splitsAtVariable |= isSought && tokens.is(at - 2, "split");
+        } else if (token.isQuoted()) {
+            (isSought ? splitters : quoted) += token.content().toByteArray();
+        } else if (token.text.startsWith('/') && !tokens[at - 2].isOneOf("replace replaceAll")) {
+            // Elsewhere in a regular expression, a bar separates alternatives.
+            static const QRegularExpression plain(uR"(\\.|\[[^\]]*\]|[^|])"_s);
+            for (const auto &match : plain.globalMatch(QString::fromUtf8(token.text)))
+                splitters += match.captured().toUtf8();
+        }
+    }
+    return splitsAtVariable ? splitters + quoted : splitters;
+}
+
 } // namespace
 
 struct ChannelWording::Texts
@@ -63,6 +88,7 @@ struct ChannelWording::Texts
     // Apart from the templates, these are filled in on first use.
     OwnWording own;
     QByteArrayList allLiterals; // Including single characters.
+    QByteArray splitters;
 };
 
 ChannelWording::ChannelWording(const ChannelConfig &config, const ChannelServices &services)
@@ -86,8 +112,10 @@ void ChannelWording::analyze() const
 {
     std::call_once(m_texts->isAnalyzed, [this] {
         const Budget::Suspension suspension; // It is done for all messages of the channel.
-        for (const QByteArray &script : std::as_const(m_texts->scripts))
+        for (const QByteArray &script : std::as_const(m_texts->scripts)) {
             m_texts->allLiterals += literalsOfScript(script);
+            m_texts->splitters += splittersOfScript(script).join();
+        }
         m_texts->own.literals = m_texts->allLiterals;
         m_texts->own.literals.removeIf([](const QByteArray &each) { return each.size() < 2; });
         m_texts->own.copiesMarkup = mentions(u"toXMLString"_s) || mentions(u"xsl:copy"_s);
@@ -111,6 +139,14 @@ bool ChannelWording::mayHaveJoined(const QByteArray &value, char separator) cons
     return std::ranges::any_of(std::as_const(m_texts->allLiterals), [&](const QByteArray &each) {
         return each.contains(separator) && (each.startsWith('`') || value.contains(each));
     });
+}
+
+bool ChannelWording::maySplitAt(char separator) const
+{
+    if (!m_texts)
+        return false;
+    analyze();
+    return m_texts->splitters.contains(separator);
 }
 
 bool ChannelWording::looksFor(const QString &word) const

@@ -27,6 +27,8 @@ public:
     /// Returns whether a script has a text with `separator` that is a part of `value`, such as the
     /// '|' of `a + '|' + b`.
     bool mayHaveJoined(const QByteArray &value, char separator) const;
+    /// Returns whether a script may take a text apart at `separator`, as `split('|')` does.
+    bool maySplitAt(char separator) const;
     /// Returns whether a script tests values for a word such as "undefined", other than by typeof.
     bool looksFor(const QString &word) const;
 

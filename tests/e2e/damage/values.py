@@ -274,7 +274,40 @@ FIELDS = [
     keeps(SENDER % "a|a", value("[msg, msg].join(String.fromCharCode(124))"), SENDER % "${v}"),
     keeps("ROW|a|b|c", MSG, "ROW|${v}|c", "a|b"),
 ]
-CASES = PLACEHOLDERS + WORDS + SYNTAX + HL7 + NUMBERS + FIELDS
+
+JOINS = "$c('w', ['a', 'b'].join('|'));"
+ESCAPED = r"Doe\F\Ann"
+PERSON = '{"n":"Doe|Ann"}'
+
+
+def joining(output, expression, message, data_type=None, then=""):
+    """Returns a channel that has '|' as a text, and inserts `expression` as a name."""
+    data = "JSON.parse(msg)" if message[0] == "{" and not data_type else "msg"
+    step = f"{JOINS} var m = {data}; {value(expression)} {then}"
+    kind = mends if "\\F\\" in output else keeps
+    return kind(BORN % output, step, NAMED, message, data_type)
+
+
+JOINED = [
+    joining(ESCAPED, "m", "Doe|Ann"),
+    joining(ESCAPED, "m.split(',')[1]", "7,Doe|Ann,F"),
+    joining(ESCAPED, "m.n", PERSON, "JSON"),
+    joining(ESCAPED, "m.n", PERSON, then="msg = 'gone';"),
+    joining(ESCAPED, "new XML(m).@n.toString()", '<p n="Doe&#124;Ann"/>'),
+    joining(ESCAPED, r"m.split(/\r/)[1].slice(5).replace('\\F\\', '|')", f"{MSH}NTE||{ESCAPED}"),
+    joining(ESCAPED + "|LAB", "m.n + '|' + 'LAB'", PERSON),
+    joining(ESCAPED + "|F", "[m.row.column1, m.row.column2].join('|')", "Doe|Ann,F", "DELIMITED"),
+    joining(r"DOE\F\ANN", "m.n.toUpperCase()", PERSON),
+    joining(r"Doe\F\A", "m.n.substr(0, 5)", PERSON),
+    joining("Doe|Ann", "m.a + '|' + m.b", '{"a":"Doe","b":"Ann","note":"x|y"}'),
+    joining("Doe|Ann", "m.a + '|' + m.b", '{"a":"Doe","b":"Ann","key":"Doe|Ann"}'),
+    joining("Doe|Ann", "m.n.split('|').join('|')", PERSON),
+    joining("Doe|Ann", r"m.n.split(/\|/).join('|')", PERSON),
+    joining("Doe|Ann", "(s => m.n.split(s).join(s))('|')", PERSON),
+    joining("Doe|Ann", "m.substr(2, 3) + '|' + m.substr(6, 3)", "7|Doe|Ann|F"),
+    joining("Doe|Ann", "m.h.substr(-7, 3) + '|' + m.h.substr(-3)", '{"h":"PID|1|Doe|Ann"}'),
+]
+CASES = PLACEHOLDERS + WORDS + SYNTAX + HL7 + NUMBERS + FIELDS + JOINED
 
 
 def last_connectors(box, name):
@@ -315,7 +348,7 @@ def each_value_arrives_as_it_was_meant_or_fails(box):
 @check
 def a_queue_that_builds_the_content_again_judges_alike(box):
     queued = QUEUED | {"regenerateTemplate": True, "includeFilterTransformer": True}
-    cases = WORDS[2::2] + HL7[9:] + NUMBERS[6:]
+    cases = WORDS[2::2] + HL7[9:] + NUMBERS[6:] + JOINED[3:4]
     play(box, [dataclasses.replace(case, writer=case.writer | queued) for case in cases])
 
 

@@ -30,7 +30,7 @@ class Site(Sandbox):
         super().__init__(options)
         self.old, self.new = Peer(self, Recorder, reply(503)), Peer(self, Recorder, reply(200))
 
-    def version(self, peer, token, put="$c", step=None, **settings):
+    def version(self, peer, token, put="$c", step=None, name="out", **settings):
         """Returns the file of a channel whose step supplies the URL of `peer`."""
         headers = ET.XML(
             '<headers class="linked-hash-map"><entry><string>Authorization</string>'
@@ -39,7 +39,7 @@ class Site(Sandbox):
         queue = {"host": "${url}", "queueEnabled": True, "retryIntervalMillis": 3600000}
         sender = http_sender(peer, **queue | {"headers": headers} | settings)
         step = step or f"{put}('url', '{peer.url}'); {put}('port', '{peer.port}'); $c('id', 7);"
-        return self.channel("out", None, sender, step=step)
+        return self.channel(name, None, sender, step=step)
 
     def queue_one(self, **settings):
         self.serve(self.version(self.old, "old-token", **settings))
@@ -182,12 +182,103 @@ def a_token_may_change_while_its_server_stays(box):
     box.queue_configured(f"$c('url', '{box.old.url}');")
     box.configure(labUrl=box.new.url, token="second-token")
     box.expect_attempt_with("second-token")
-    box.run("take-out", "--channel", "out", "--all")
 
-    box.queue_configured(FROM_MAP + "$gc('renewed', msg + '-token');", "${renewed}")
-    box.configure(labUrl=box.new.url)
+
+COPY = "$gc('copy', $cfg('token'));"
+IN_HEADERS = "var h = new java.util.HashMap(); h.put('X-Api-Key', $cfg('token')); $gc('h', h);"
+BY_HEADERS = {"useHeadersVariable": True, "headersVariable": "h"}
+
+
+def play(box, cases, moves):
+    """Queues a message in each channel, and then changes the token, and the server if it `moves`.
+
+    A case has a step, the token's template and settings. Its second message copies the new token.
+    """
+    peers = {name: Peer(box, Recorder, reply(503)) for name in cases}
+    box.serve()
+    box.run("lookup", "create", "sites")
+
+    def configure(token, url_of):
+        urls = {name + "Url": url_of(peers[name]) for name in cases if "map" in name}
+        box.configure(token=token, **urls)
+        for name in filter(lambda each: "table" in each, cases):
+            box.run("lookup", "set", "sites", name, url_of(peers[name]))
+        for name, peer in peers.items():
+            (box.folder / f"{name}.url").write_text(url_of(peer))
+
+    def file(name, peer):
+        step, token, settings = cases[name]
+        for word, text in {
+            "URL": f"'{peer.url}'",
+            "OTHER": f"'{box.new.url}'",
+            "FILE": f"String(FileUtil.read('{box.folder / name}.url'))",
+        }.items():
+            step = step.replace(word, text)
+        fixed = {"host": peer.url} if "fixed" in name else {}
+        return box.version(peer, token, step=step, name=name, **settings | fixed)
+
+    configure("old-token", lambda peer: peer.url)
+    box.serve(*(file(name, peer) for name, peer in peers.items()))
+    with Session(box.data) as session:
+        for name in cases:
+            session.send(name, b"first")
+    until(lambda: all(peer.received for peer in peers.values()), "the first attempts")
+
+    configure("new-token", lambda peer: box.new.url if moves else peer.url)
+    for name in filter(lambda each: moves and "deployed" in each, cases):
+        box.run("import", "--replace", file(name, box.new))
+        box.run("deploy", "--channel", name)
+    with Session(box.data) as session:
+        for name in cases:
+            session.send(name, b"second")
+
+    def has_new_token(name):
+        return any("new-token" in each for each in peers[name].received)
+
+    def is_decided(name):
+        return has_new_token(name) or "another server" in str(box.engine.messages(name))
+
+    for name in cases:
+        box.run("retry", "--channel", name, "--destination", 1)
+        until(lambda: is_decided(name), f"the attempt of {name}")
+    return list(filter(has_new_token, cases))
+
+
+ORIGINS = {
+    "map": ("$c('url', $cfg('mapUrl'));" + COPY, "${copy}", {}),
+    "mapheaders": ("$c('url', $cfg('mapheadersUrl'));" + IN_HEADERS, "none", BY_HEADERS),
+    "table": ("$c('url', LookupHelper.get('sites', 'table'));", "${token}", {}),
+    "global": ("$gc('url', FILE);" + COPY, "${copy}", {}),
+    "globalobject": ("$g('sites', {lab: FILE}); $c('url', $g('sites').lab);", "${token}", {}),
+    "deployed": ("$c('url', URL);" + COPY, "${copy}", {}),
+    "fixeddeployed": (IN_HEADERS, "none", BY_HEADERS),
+}
+
+
+@check
+def a_new_token_stays_away_from_a_server_that_has_been_replaced(box):
+    expect(play(box, ORIGINS, moves=True), [])
+
+
+@check
+def a_renewed_token_reaches_a_server_that_is_still_in_use(box):
+    cases = ORIGINS | {
+        "file": ("$c('url', FILE);" + COPY, "${copy}", {}),
+        "twoservers": ("$gc('url', msg == 'first' ? URL : OTHER);" + COPY, "${copy}", {}),
+        "twofromfile": ("$c('url', msg == 'first' ? FILE : OTHER);" + COPY, "${copy}", {}),
+    }
+    expect(play(box, cases, moves=False), list(cases))
+
+
+@check
+def a_message_that_the_queue_transforms_is_guarded_before_its_first_attempt(box):
+    box.queue_configured(FROM_MAP, regenerateTemplate=True, includeFilterTransformer=True)
     box.send_all("out", ["second"])
-    box.expect_attempt_with("second-token")
+    box.configure(labUrl=box.new.url, token="new-token")
+    box.run("take-out", "--channel", "out", "--id", 1, "--destination", 1)
+    box.run("retry", "--channel", "out", "--destination", 1)
+    until(lambda: "another server" in str(box.engine.messages("out")) or box.old.received[1:], "it")
+    expect(len(box.old.received), 1)
 
 
 if __name__ == "__main__":
