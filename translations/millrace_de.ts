@@ -15122,6 +15122,10 @@ Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.
         <source>Change</source>
         <translation>Änderung</translation>
     </message>
+    <message>
+        <source>Never</source>
+        <translation>Nie</translation>
+    </message>
 </context>
 <context>
     <name>millrace::ui::FormDialog</name>

@@ -74,7 +74,8 @@ Result<std::unique_ptr<FullTextIndex>> FullTextIndex::create(const std::vector<E
     return index;
 }
 
-Result<std::vector<FullTextIndex::Hit>> FullTextIndex::search(const QStringList &words) const
+Result<std::vector<FullTextIndex::Hit>> FullTextIndex::search(const QStringList &words,
+                                                              const QString &typed) const
 {
     QSqlQuery query(QSqlDatabase::database(m_connectionName));
     QStringList phrases;
@@ -82,6 +83,8 @@ Result<std::vector<FullTextIndex::Hit>> FullTextIndex::search(const QStringList 
         ASSIGN_OR_RETURN(const QString phrase, phraseFor(query, word));
         phrases += phrase;
     }
+    // The label of a setting consists of common words, which are rare only in their sequence.
+    phrases += u"\"%1\""_s.arg(QString(typed).replace(u'"', u' ').replace(QChar(), u' '));
 
     // The arguments of bm25() are the weights of the columns. Its best score is the most negative.
     RETURN_IF_ERROR(

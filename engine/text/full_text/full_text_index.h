@@ -35,8 +35,9 @@ public:
 
     /// Returns up to 50 entries that have any of `words` or another form of one, the best first.
     /// They are ranked by BM25, with a preference for headings and then topics. A word that occurs
-    /// nowhere finds those that start like it. `words` must not be empty. Fails with Io.
-    Result<std::vector<Hit>> search(const QStringList &words) const;
+    /// nowhere finds those that start like it. An entry that has `typed`, the whole query, word for
+    /// word gets a higher rank. `words` must not be empty. Fails with Io.
+    Result<std::vector<Hit>> search(const QStringList &words, const QString &typed) const;
 
 private:
     FullTextIndex();

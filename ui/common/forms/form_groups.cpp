@@ -2,6 +2,7 @@
 #include "ui/common/forms/form_groups.h"
 
 #include "engine/authoring/connector_forms.h"
+#include "engine/base/literals.h"
 #include "engine/model/config/retry_settings.h"
 #include "ui/common/forms/property_text.h"
 
@@ -212,6 +213,15 @@ QString generalTitle()
 QString batchTitle()
 {
     return FormGroupsTr::tr("Batch");
+}
+
+QString helpHeadingOfTab(const QString &title)
+{
+    if (title == FormGroupsTr::tr("Queue"))
+        return u"Queues"_s;
+    if (title == FormGroupsTr::tr("Schedule"))
+        return u"Polling"_s;
+    return title == batchTitle() ? u"Batches"_s : QString();
 }
 
 std::vector<FormGroup> dataTypeGroups(const std::vector<PropertySpec> &specs)

@@ -33,6 +33,9 @@ std::vector<FormGroup> connectorGroups(const std::vector<PropertySpec> &specs);
 QString generalTitle();
 /// Returns the title of the tab with a source's settings for batches.
 QString batchTitle();
+/// Returns the heading in the manual for the tab `title`, if all connectors share its settings. It
+/// is empty for a tab that the connector's own page describes.
+QString helpHeadingOfTab(const QString &title);
 
 /// Returns whether a setting of this kind has an editor with several lines.
 constexpr bool isEditorKind(PropertyKind kind)

@@ -2,6 +2,7 @@
 #include "ui/common/forms/form_tabs.h"
 
 #include "engine/base/literals.h"
+#include "ui/common/forms/form_groups.h"
 #include "ui/common/forms/form_section.h"
 #include "ui/common/theme/focus.h"
 #include "ui/common/theme/fonts.h"
@@ -414,6 +415,7 @@ void FormTabs::addLines(int tab)
 void FormTabs::arrange()
 {
     const Rows before = std::exchange(m_shown, wantedRows(m_bar->currentIndex()));
+    setProperty("helpKeyword", helpHeadingOfTab(m_bar->tabText(m_bar->currentIndex())));
     m_readingOrder.clear();
     emptyLayout(*m_lines);
     if (m_bar->currentIndex() >= 0)

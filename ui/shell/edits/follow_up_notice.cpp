@@ -30,6 +30,8 @@ QString changedSettingText(const ConnectorConfig &connector, const FollowUp &fol
     if (const auto choice = std::ranges::find(spec.choices, change.text, &PropertyChoice::value);
         choice != spec.choices.end())
         value = specText(choice->label);
+    else if (change.key.endsWith("/queueEnabled") && change.text == "false")
+        value = FollowUpNotice::tr("Never"); // As QueueField shows it.
     else if (spec.kind == PropertyKind::Flag)
         value = change.text == "true" ? FollowUpNotice::tr("On") : FollowUpNotice::tr("Off");
     return u"%1: %2"_s.arg(specText(spec.label), value);

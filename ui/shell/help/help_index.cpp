@@ -14,6 +14,7 @@ namespace {
 constexpr double recipeBoost = 1.5;
 // The search runs on the UI thread for each key, so a pasted paragraph must not make it slow.
 constexpr qsizetype maxSearchWords = 12;
+constexpr qsizetype maxPhraseLength = 100;
 
 double boostOf(const HelpSection &section)
 {
@@ -48,7 +49,7 @@ Result<void> HelpIndex::build()
     for (const HelpSection &section : m_library.sections()) {
         const QString &file = section.link.file;
         const QString text = withoutMarkup(section.markdown);
-        const bool isTableOfContents = file == u"README.md";
+        const bool isTableOfContents = file == u"README.md" && section.link.anchor != u"terms";
         if (text.isEmpty() || isTableOfContents || file.startsWith(u"internals/"))
             continue;
         entries.push_back({section.heading, m_library.topic(file)->title, text, boostOf(section)});
@@ -58,15 +59,16 @@ Result<void> HelpIndex::build()
     return {};
 }
 
-Result<std::vector<HelpHit>> HelpIndex::search(const QStringList &words)
+Result<std::vector<HelpHit>> HelpIndex::search(const QString &query)
 {
+    const QStringList words = helpSearchWords(query);
     std::vector<HelpHit> hits;
     if (words.isEmpty())
         return hits;
     if (!m_index)
         RETURN_IF_ERROR(build());
 
-    ASSIGN_OR_RETURN(const auto found, m_index->search(words));
+    ASSIGN_OR_RETURN(const auto found, m_index->search(words, query.left(maxPhraseLength)));
     for (const auto &[entry, excerpt] : found) {
         hits.push_back(m_sections[entry]);
         hits.back().excerpt = excerpt;

@@ -26,9 +26,9 @@ public:
     /// `library` must outlive this object.
     explicit HelpIndex(const HelpLibrary &library) : m_library(library) {}
 
-    /// Returns the sections that FullTextIndex::search() finds, with a preference for recipes.
-    /// Fails with Io, for example if SQLite lacks FTS5.
-    Result<std::vector<HelpHit>> search(const QStringList &words);
+    /// Returns the sections that have any of the helpSearchWords() of `query`, with a preference
+    /// for recipes. Fails with Io, for example if SQLite lacks FTS5.
+    Result<std::vector<HelpHit>> search(const QString &query);
 
 private:
     Result<void> build();

@@ -225,7 +225,7 @@ void HelpPage::search()
 
     m_results->setCurrentRow(-1);
     m_results->clear();
-    if (const auto hits = isSearching ? m_index.search(words) : std::vector<HelpHit>()) {
+    if (const auto hits = isSearching ? m_index.search(m_search->text()) : std::vector<HelpHit>()) {
         for (const HelpHit &hit : *hits)
             addResult(hit);
         m_noResults->setText(tr("No section contains any of these words."));

@@ -11,6 +11,7 @@
 #include <QLineEdit>
 #include <QListWidget>
 #include <QRegularExpression>
+#include <QTabBar>
 #include <QTextBlock>
 #include <QTreeWidget>
 
@@ -87,7 +88,7 @@ private Q_SLOTS:
         const HelpLibrary library(QFileInfo(page).path());
         HelpIndex index(library);
         const auto found = [&index](const QString &query) {
-            const auto hits = index.search(helpSearchWords(query));
+            const auto hits = index.search(query);
             if (!hits)
                 return hits.error().message;
             QStringList headings;
@@ -113,7 +114,7 @@ private Q_SLOTS:
             {u"Where is the log file?"_s, u"log"_s},
             {u"custom acknowledgment"_s, u"ACK"_s}};
         for (const auto &[query, inHeading] : expectations) {
-            const auto hits = index.search(helpSearchWords(query));
+            const auto hits = index.search(query);
             QVERIFY(hits && !hits->empty());
             QCOMPARE(hits->front().link.file, u"recipes.md"_s);
             QVERIFY2(hits->front().heading.contains(inHeading), qPrintable(hits->front().heading));
@@ -127,10 +128,12 @@ private Q_SLOTS:
         const HelpLibrary library;
         HelpIndex index(library);
         const std::pair<QString, QString> expectations[] = {
+            {u"Consumer group"_s, u"Kafka Listener"_s},
+            {u"stage"_s, u"Terms"_s},
             {u"lost key"_s, u"If the key is lost"_s},
             {u"one server is not enough"_s, u"Use more than one machine"_s}};
         for (const auto &[query, heading] : expectations) {
-            const auto hits = index.search(helpSearchWords(query));
+            const auto hits = index.search(query);
             QVERIFY(hits);
             QStringList headings;
             for (const HelpHit &hit : *hits)
@@ -173,6 +176,26 @@ private Q_SLOTS:
             QVERIFY(window.press(Qt::Key_F1));
             QVERIFY2(pathOf(window.find<Page>("helpPanel")->location()).front() != u"README.md"_s,
                      qPrintable(pageName(type.id) + u" has no heading; see context_help.cpp"_s));
+        }
+    }
+
+    void f1OpensTheTopicOfASharedTab()
+    {
+        ExampleWindow window;
+        QVERIFY(window.open(u"channel"_s, {u"source"_s}));
+        const std::pair<QString, QString> expectations[] = {
+            {u"Queue"_s, u"reference/queues.md"_s},
+            {u"Batch"_s, u"reference/data_types.md#batches"_s},
+            {u"General"_s, u"reference/connectors/tcp.md#tcp-listener"_s}};
+        auto *tabs = window.find<QTabBar>("connectorTabs");
+        for (const auto &[title, expected] : expectations) {
+            for (int tab = 0; tab < tabs->count(); ++tab) {
+                if (tabs->tabText(tab) == title)
+                    QTest::mouseClick(tabs, Qt::LeftButton, {}, tabs->tabRect(tab).center());
+            }
+            QVERIFY(waitForIdle() && window.press(Qt::Key_F1));
+            QCOMPARE(pathOf(window.find<Page>("helpPanel")->location()).join(u'#'), expected);
+            QVERIFY(window.press(Qt::Key_Escape));
         }
     }
 
