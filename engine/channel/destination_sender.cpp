@@ -249,8 +249,11 @@ Response DestinationSender::callConnector(const PropertyTree &properties, SendRe
             .contentCheck = runOf(m_message).contentCheck,
             .hasSent = m_processing.hasScriptSent.get(),
             .refuse = [warn](const Diagnostic &damage) { (void)warn(damage); },
-            .script = m_destination.config().properties.value(
-                m_destination.properties().payloadKey())});
+            .code =
+                [this] {
+                    return m_compiled.wording.codeRunBy(m_destination.config().properties.value(
+                        m_destination.properties().payloadKey()));
+                }});
         return context;
     };
     const auto warnIfSet = [&message](const std::optional<Diagnostic> &warning) {

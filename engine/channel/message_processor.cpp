@@ -92,11 +92,12 @@ bool hasOnlyAnswered(const CompiledChannel &compiled, const ConnectorMessage &ro
 {
     if (row.sendAttempts != 1 || !row.response || row.response->failure != SendResult::NotSent)
         return false;
-    return std::ranges::any_of(compiled.destinations, [&row](const auto &each) {
-        const OutgoingProperties &outgoing = each->properties();
-        return each->config().metaDataId == row.metaDataId && outgoing.hasScriptPayload()
-            && !namesGlobalMap(each->config().properties.value(outgoing.payloadKey()));
-    });
+    return std::ranges::any_of(compiled.destinations,
+                               [&row](const auto &each) {
+                                   return each->config().metaDataId == row.metaDataId
+                                       && each->properties().hasScriptPayload();
+                               })
+        && !mayFillGlobalValue(compiled.wording.allCode());
 }
 
 } // namespace
@@ -827,8 +828,10 @@ void MessageProcessor::judgeReply(const ConnectorMessage &merged)
 
     // After an error, the sender would repeat what a receiver has already.
     const auto mayHaveIt = [this](const ConnectorMessage *row) {
-        return (row->sendResult >= SendResult::MayHaveArrived && !hasOnlyAnswered(m_compiled, *row))
-            || row->routes > 0 || row->status == MessageStatus::Queued;
+        const bool isReplyOnly = !*m_processing.hasScriptReachedOut
+            && hasOnlyAnswered(m_compiled, *row);
+        return (row->sendResult >= SendResult::MayHaveArrived && !isReplyOnly) || row->routes > 0
+            || row->status == MessageStatus::Queued;
     };
     const bool isDelivered = merged.routes > 0 || *m_processing.hasScriptSent
         || std::ranges::any_of(destinations, mayHaveIt);

@@ -35,6 +35,8 @@ struct ProcessingContext
         std::make_shared<ScriptClock::Reservation>();
     /// Set once a script has sent something by itself; see OwnOutputGuard.
     std::shared_ptr<std::atomic<bool>> hasScriptSent = std::make_shared<std::atomic<bool>>();
+    /// Set once a script other than a writer's has done anything that may have an effect outside.
+    std::shared_ptr<std::atomic<bool>> hasScriptReachedOut = std::make_shared<std::atomic<bool>>();
 };
 
 } // namespace millrace

@@ -144,12 +144,14 @@ Result<std::vector<RawMessage>> ChannelConnectorContext::runSourceScript(const Q
     ConnectorMessage unstored;
     ScriptContext scope = readerScriptContext(channel().compiled(), channel().haltToken(),
                                               &unstored);
-    watchOutputOfReader(scope, channel().compiled(), config().properties.value(key));
+    const WordFinder findWords = watchOutputOfReader(scope, channel().compiled(),
+                                                     config().properties.value(key));
     auto outcome = channel().compiled().scripts->runReader(script, scope);
     if (outcome.failure)
         return sourceScriptError(*outcome.failure);
     for (RawMessage &message : *outcome.value) { // Any of them may be the one that is affected.
-        message.warnings = unstored.warnings;
+        message.warnings = unstored.warnings
+            + checkRoutedWords(channel().compiled(), findWords, ContentCheck::AllLevels, message);
         unstored.warnings.removeIf(isRoutingWarning); // A failed call is counted once.
     }
     // Without a message, only the source can report it.

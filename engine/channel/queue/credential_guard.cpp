@@ -64,6 +64,9 @@ std::optional<QByteArrayList> valuesInCredentials(const Destination &destination
 class ServerOrigins
 {
 public:
+    // A host or a port by itself often belongs to another server too.
+    enum class Naming { WholeServer, HostOrPort };
+
     // `server` is a result of OutgoingProperties::serverOf().
     ServerOrigins(const CompiledChannel &compiled, const Destination &destination,
                   const TemplateScope &scope, const QString &server)
@@ -78,16 +81,17 @@ public:
     }
 
     // Returns the origins that a user edits, and that the channel names.
-    QByteArrayList stated() const
+    QByteArrayList stated(Naming naming) const
     {
         QByteArrayList origins;
         for (const QString &text : m_texts) {
-            if (isOrigin(m_scope.maps.configuration->value(text)))
+            if (isOrigin(m_scope.maps.configuration->value(text), naming))
                 origins += digestOf("configuration", text);
-            if (isInLookupTable(text))
+            if (isInLookupTable(text, naming))
                 origins += digestOf("table", text);
         }
-        if (std::ranges::any_of(m_texts, std::bind_front(&ServerOrigins::isNamedBy, this)))
+        if (std::ranges::any_of(m_texts,
+                                [&](const QString &text) { return isNamedBy(text, naming); }))
             origins += digestOf("script", {});
         return origins;
     }
@@ -112,34 +116,36 @@ private:
     }
 
     // Finds the server in an address, or in a list or an object with addresses.
-    bool isNamedBy(const QString &text) const
+    bool isNamedBy(const QString &text, Naming naming = Naming::HostOrPort) const
     {
         if (!text.contains(m_host))
             return false;
         static const QRegularExpression address(
             uR"((?:[\w+.-]++://(?:[^\s/"'@]*+@)?)?((?:[\w.@-]++|\[[[:xdigit:]:.]++\])(?::\d++)?))"_s);
         for (const QRegularExpressionMatch &match : address.globalMatch(text)) {
-            if (match.capturedView(1) == m_server || match.capturedView(1) == m_host)
+            if (match.capturedView(1) == m_server
+                || (naming == Naming::HostOrPort && match.capturedView(1) == m_host))
                 return true;
         }
         return false;
     }
 
     // The port can have a key of its own.
-    bool isOrigin(const Value &value) const
+    bool isOrigin(const Value &value, Naming naming) const
     {
         const QString text = value.isNull() ? QString() : value.toText().trimmed();
-        return !text.isEmpty() && (text == m_server.mid(m_host.size() + 1) || isNamedBy(text));
+        const bool isPort = naming == Naming::HostOrPort && text == m_server.mid(m_host.size() + 1);
+        return !text.isEmpty() && (isPort || isNamedBy(text, naming));
     }
 
-    bool isInLookupTable(const QString &name) const
+    bool isInLookupTable(const QString &name, Naming naming) const
     {
         constexpr qsizetype mostRows = 10'000; // A larger one would slow each message down.
         const ScriptLookups *lookups = m_compiled.scriptServices.lookups;
         const auto found = lookups ? lookups->find(name) : nullptr;
         return found && found->table.values.size() <= mostRows
             && std::ranges::any_of(found->table.values,
-                                   std::bind_front(&ServerOrigins::isNamedBy, this));
+                                   [&](const QString &value) { return isNamedBy(value, naming); });
     }
 
     bool isNamedByMessage() const
@@ -163,14 +169,18 @@ private:
         return origins;
     }
 
+    // An object is left out: it may be a cache that forgets servers, and reading it can wait for a
+    // script.
     QByteArrayList globalKeys(UnsetKeys unset) const
     {
         QByteArrayList origins;
         for (const auto &[kind, map] : {std::pair("channel", m_scope.maps.globalChannel),
                                         std::pair("global", m_scope.maps.global)}) {
             for (const QString &key : m_texts) {
-                const Value value = map ? map->get(key) : Value();
-                if (value.isNull() ? unset == UnsetKeys::Include : isOrigin(value))
+                const Value value = map ? map->entry(key) : Value();
+                const bool namesServer = value.get<QString>()
+                    && isOrigin(value, Naming::HostOrPort);
+                if (value.isNull() ? unset == UnsetKeys::Include : namesServer)
                     origins += digestOf(kind, key);
             }
         }
@@ -194,11 +204,15 @@ bool hasAllOrigins(const QByteArrayList &origins, const QByteArrayList &wanted)
 std::optional<QByteArrayList> currentOrigins(const ServerOrigins &origins,
                                              const QByteArrayList &noted)
 {
-    const QByteArrayList stated = origins.stated();
-    if (!hasAllOrigins(noted, stated)) // The channel may have moved it, as from a script to a key.
-        return stated;
+    const QByteArrayList whole = origins.stated(ServerOrigins::Naming::WholeServer);
+    if (!hasAllOrigins(noted, whole)) // The channel may have moved it, as from a script to a key.
+        return whole;
+    if (!noted.isEmpty() && hasAllOrigins(whole, noted))
+        return noted;
+
+    const QByteArrayList stated = origins.stated(ServerOrigins::Naming::HostOrPort);
     if (noted.isEmpty())
-        return origins.presumed();
+        return stated.isEmpty() ? origins.presumed() : stated;
     if (hasAllOrigins(stated, noted) || hasAllOrigins(stated + origins.possible(), noted))
         return noted;
     return std::nullopt;

@@ -120,8 +120,8 @@ Diagnostics damageToPassOn(const CompiledChannel &compiled, const ProcessingCont
     if (!isBeforeSend) {
         const Diagnostics words = checkRoutedWords(
             compiled, wordFinder(compiled, processing, message, whole), run.contentCheck, routed);
-        const bool mayBeOfOthers = !words.isEmpty() && whole
-            && mayEmptyGlobalValue(compiled.config.scripts.postprocessing.toUtf8());
+        const bool mayBeOfOthers = !words.isEmpty()
+            && mayEmptyGlobalValue(compiled.wording.allCode());
         return mayBeOfOthers ? Diagnostics() : words;
     }
 
@@ -285,6 +285,7 @@ ScriptContext scriptContext(const CompiledChannel &compiled, ConnectorMessage &m
     context.ownOutput = std::make_shared<OwnOutputGuard>(OwnOutputGuard::Setup{
         compiled.warningPolicy, wordFinder(compiled, processing, message, whole), context.warn,
         runOf(message).contentCheck, processing.hasScriptSent.get()});
+    context.noteEffect = [&processing] { *processing.hasScriptReachedOut = true; };
     context.noteSimulatedSend = [&message] {
         if (message.doubt == UnconfirmedReason::None)
             message.doubt = UnconfirmedReason::SimulatedReceiver;
@@ -378,12 +379,10 @@ ScriptContext readerScriptContext(const CompiledChannel &compiled, const std::st
         unstored);
 }
 
-void watchOutputOfReader(ScriptContext &context, const CompiledChannel &compiled,
-                         const QByteArray &script)
+WordFinder watchOutputOfReader(ScriptContext &context, const CompiledChannel &compiled,
+                               const QByteArray &script)
 {
     const auto read = std::make_shared<OutputSources>();
-    if (mayEmptyGlobalValue(script))
-        read->received = sharedTextsOf(compiled);
     context.readOutsideText = [read](const QByteArray &text) {
         for (const QByteArray &mark : suspectMarksIn(text)) {
             if (!read->marks.contains(mark))
@@ -391,7 +390,13 @@ void watchOutputOfReader(ScriptContext &context, const CompiledChannel &compiled
         }
     };
 
-    const WordFinder findWords = wordFinder(compiled, read);
+    WordFinder findWords = [&compiled, script,
+                            find = wordFinder(compiled, read)](const QByteArray &text) {
+        const Diagnostics words = find(text);
+        const bool mayBeOfOthers = !words.isEmpty()
+            && mayEmptyGlobalValue(compiled.wording.codeRunBy(script));
+        return mayBeOfOthers ? Diagnostics() : words;
+    };
     context.router = [&compiled, findWords, router = context.router](const QString &target,
                                                                      bool byId, RawMessage routed) {
         routed.warnings += checkRoutedWords(compiled, findWords, ContentCheck::AllLevels, routed);
@@ -410,6 +415,7 @@ void watchOutputOfReader(ScriptContext &context, const CompiledChannel &compiled
     };
     context.ownOutput = std::make_shared<OwnOutputGuard>(
         OwnOutputGuard::Setup{compiled.warningPolicy, findWords, report});
+    return findWords;
 }
 
 ScriptContext lifecycleScriptContext(const CompiledChannel &compiled, const std::stop_token &halted)

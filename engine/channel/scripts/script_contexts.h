@@ -7,6 +7,7 @@
 
 #include "engine/channel/compiled_channel.h"
 #include "engine/channel/processing_context.h"
+#include "engine/channel/warnings/send_checks.h"
 #include "engine/script/script_context.h"
 
 namespace millrace {
@@ -24,8 +25,9 @@ void allowLateWarnings(ScriptContext &context, const CompiledChannel &compiled,
 ScriptContext readerScriptContext(const CompiledChannel &compiled, const std::stop_token &halted,
                                   ConnectorMessage *unstored = nullptr);
 /// Makes `context` look for words such as `undefined` in what a reader's `script` routes or sends.
-void watchOutputOfReader(ScriptContext &context, const CompiledChannel &compiled,
-                         const QByteArray &script);
+/// Returns the finder for the messages that the script returns.
+WordFinder watchOutputOfReader(ScriptContext &context, const CompiledChannel &compiled,
+                               const QByteArray &script);
 /// Returns the context for the deploy and undeploy scripts.
 ScriptContext lifecycleScriptContext(const CompiledChannel &compiled,
                                      const std::stop_token &halted);

@@ -387,7 +387,9 @@ std::pair<QString, QString> adjacentWords(const QByteArray &before, const QByteA
         return word;
     };
     const QString left = comparableValue(before), right = comparableValue(after);
-    return {firstWord(left.rbegin(), left.rend()), firstWord(right.begin(), right.end())};
+    QString last = firstWord(left.rbegin(), left.rend());
+    std::ranges::reverse(last);
+    return {last, firstWord(right.begin(), right.end())};
 }
 
 } // namespace
@@ -494,6 +496,7 @@ QByteArrayList splitBetweenValues(const QByteArray &value, char separator,
         // Without words it can only continue a value, as the second of "a|||b" does.
         const bool hasWords = !words.first.isEmpty() || !words.second.isEmpty();
         isWithinValue = (hasWords || isWithinValue) && withinValues.contains(words)
+            && !byThemselves.contains(words.first) && !byThemselves.contains(words.second)
             && !byThemselves.contains(comparableValue(parts[i - 1]))
             && !byThemselves.contains(comparableValue(parts[i]));
         if (isWithinValue)

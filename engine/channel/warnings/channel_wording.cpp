@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/channel/warnings/channel_wording.h"
 
+#include "engine/base/literals.h"
 #include "engine/channel/compiled_channel.h"
 #include "engine/channel/validation/channel_scripts.h"
 #include "engine/script/analysis/script_tokens.h"
@@ -54,6 +55,27 @@ QByteArrayList literalsOfScript(const QByteArray &script)
     return literals;
 }
 
+// These methods of StringUtils have the separator as a later argument.
+bool isSplitterOfCommons(const ScriptToken &token)
+{
+    return token.isOneOf("substringBefore substringBeforeLast substringAfter substringAfterLast "
+                         "substringBetween splitPreserveAllTokens splitByWholeSeparator "
+                         "splitByWholeSeparatorPreserveAllTokens StringTokenizer");
+}
+
+bool namesFunctionOf(const QByteArray &code, const QByteArray &codeTemplate)
+{
+    static const QRegularExpression definition(
+        uR"((?|\bfunction\s+([\w$]+)|^(?:var|let|const)\s+([\w$]+)))"_s,
+        QRegularExpression::MultilineOption);
+    for (const auto &match : definition.globalMatch(QString::fromLatin1(codeTemplate))) {
+        const QByteArray name = match.captured(1).toLatin1();
+        if (code.contains(name + '(') || code.contains(name + " (") || code.contains(name + '.'))
+            return true;
+    }
+    return false;
+}
+
 // Returns the texts at which a script may take others apart.
 QByteArrayList splittersOfScript(const QByteArray &script)
 {
@@ -66,7 +88,10 @@ QByteArrayList splittersOfScript(const QByteArray &script)
         const bool isSought = tokens.is(at - 1, "(")
             && tokens[at - 2].isOneOf("split indexOf lastIndexOf RegExp");
         if (token.kind != e4x::TokenKind::String) {
-            splitsAtVariable |= isSought && tokens.is(at - 2, "split");
+            splitsAtVariable |= (isSought && tokens.is(at - 2, "split"))
+                || isSplitterOfCommons(token);
+        } else if (isSought && token.text.startsWith('`')) {
+            splitters += token.text.toByteArray();
         } else if (token.isQuoted()) {
             (isSought ? splitters : quoted) += token.content().toByteArray();
         } else if (token.text.startsWith('/') && !tokens[at - 2].isOneOf("replace replaceAll")) {
@@ -83,7 +108,8 @@ QByteArrayList splittersOfScript(const QByteArray &script)
 
 struct ChannelWording::Texts
 {
-    QByteArrayList scripts;
+    QByteArrayList scripts; // Including the code templates.
+    QByteArrayList codeTemplates;
     std::once_flag isAnalyzed;
     // Apart from the templates, these are filled in on first use.
     OwnWording own;
@@ -98,7 +124,8 @@ ChannelWording::ChannelWording(const ChannelConfig &config, const ChannelService
                      << services.globalScripts.postprocessing.toUtf8()
                      << services.globalScripts.deploy.toUtf8();
     for (const CodeTemplate &each : services.codeTemplates)
-        m_texts->scripts += each.code;
+        m_texts->codeTemplates += each.code;
+    m_texts->scripts += m_texts->codeTemplates;
     for (const ChannelScript &script :
          scriptsOfChannel(config, services.connectors, services.scriptLimits.access))
         m_texts->scripts += script.text.value_or(QByteArray());
@@ -159,6 +186,30 @@ bool ChannelWording::looksFor(const QString &word) const
     return std::ranges::any_of(std::as_const(m_texts->scripts), [&test](const QByteArray &script) {
         return QString::fromLatin1(script).contains(test);
     });
+}
+
+QByteArray ChannelWording::codeRunBy(const QByteArray &script) const
+{
+    QByteArray code = script;
+    QByteArrayList others = m_texts ? m_texts->codeTemplates : QByteArrayList();
+    const auto addIfCalled = [&code](const QByteArray &codeTemplate) {
+        const bool isCalled = namesFunctionOf(code, codeTemplate);
+        if (isCalled)
+            code += '\n' + codeTemplate;
+        return isCalled;
+    };
+    while (others.removeIf(addIfCalled) > 0)
+        continue;
+    return code;
+}
+
+QByteArray ChannelWording::allCode() const
+{
+    if (!m_texts)
+        return {};
+    QByteArrayList own = m_texts->scripts;
+    own.removeIf([this](const QByteArray &each) { return m_texts->codeTemplates.contains(each); });
+    return codeRunBy(own.join('\n'));
 }
 
 bool ChannelWording::mayRead(const QString &segment, int field) const

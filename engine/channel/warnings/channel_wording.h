@@ -31,6 +31,11 @@ public:
     bool maySplitAt(char separator) const;
     /// Returns whether a script tests values for a word such as "undefined", other than by typeof.
     bool looksFor(const QString &word) const;
+    /// Returns `script`, followed by the code templates whose functions it may call, also through
+    /// one another.
+    QByteArray codeRunBy(const QByteArray &script) const;
+    /// Like codeRunBy(), for all scripts of the channel and the global ones.
+    QByteArray allCode() const;
 
 private:
     void analyze() const;

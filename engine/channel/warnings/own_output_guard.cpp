@@ -23,8 +23,20 @@ bool isNameOfLog(const QString &name)
 bool namesOtherReceiverThanFile(const QByteArray &script)
 {
     static const QRegularExpression call(
-        uR"(\.execute\w*\(|\brouter\b|\bpublisher\b|SMTP|\bURL\(|Socket)"_s);
+        uR"(\.execute\w*\(|\brouter\b|\bpublisher\b|SMTP|(?:\b|to)URL\(|Socket|)"
+        uR"(openConnection|\.exec\(|ProcessBuilder|copyFile|moveFile)"_s);
     return QString::fromLatin1(script).contains(call);
+}
+
+bool namesGlobalMap(const QByteArray &script)
+{
+    static const QRegularExpression name(uR"(\bglobal(Channel)?Map\b|\$gc?\()"_s);
+    return QString::fromLatin1(script).contains(name);
+}
+
+bool searchesAllMaps(const QByteArray &script)
+{
+    return script.contains("$(");
 }
 
 QString nounFor(OwnOutput::Kind kind)
@@ -118,15 +130,16 @@ bool OwnOutputGuard::mayRefuse(const OwnOutput &output) const
     // This may be a note about a delivery, which the sender would repeat after an error.
     const bool followsDelivery = m_sentKinds.size() > m_sentKinds.count(output.kind);
     // This may be a copy for debugging, which must not stop the delivery.
-    const bool mayBeCopy = output.kind == OwnOutput::Kind::File
-        && namesOtherReceiverThanFile(m_setup.script);
-    return !followsDelivery && !mayBeCopy && !mayEmptyGlobalValue(m_setup.script);
+    const QByteArray code = m_setup.code();
+    const bool mayBeCopy = output.kind == OwnOutput::Kind::File && namesOtherReceiverThanFile(code);
+    return !followsDelivery && !mayBeCopy && !mayEmptyGlobalValue(code);
 }
 
-bool namesGlobalMap(const QByteArray &script)
+bool mayFillGlobalValue(const QByteArray &script)
 {
-    static const QRegularExpression name(uR"(\bglobal(Channel)?Map\b|\$gc?\()"_s);
-    return QString::fromLatin1(script).contains(name);
+    static const QRegularExpression addition(uR"(\.(add|push|offer|append)\w*\()"_s);
+    return namesGlobalMap(script)
+        || (searchesAllMaps(script) && QString::fromLatin1(script).contains(addition));
 }
 
 bool mayEmptyGlobalValue(const QByteArray &script)
@@ -134,7 +147,8 @@ bool mayEmptyGlobalValue(const QByteArray &script)
     static const QRegularExpression change(
         uR"(\bglobal\w*Map\.put|\$gc?\([^,()]*,|)"
         uR"(\.(remove\w*|clear|poll\w*|shift|pop|splice|take|drainTo|setLength)\()"_s);
-    return namesGlobalMap(script) && QString::fromLatin1(script).contains(change);
+    return (namesGlobalMap(script) || searchesAllMaps(script))
+        && QString::fromLatin1(script).contains(change);
 }
 
 } // namespace millrace

@@ -26,7 +26,7 @@ public:
         /// Only for a script that is its destination's send: fails that, for a call that is not
         /// made. An error in another script would also stop the destinations that are right.
         Report refuse = {};
-        QByteArray script = {}; ///< The text of that script.
+        std::function<QByteArray()> code = {}; ///< Returns that script and what it calls.
     };
 
     explicit OwnOutputGuard(Setup setup) : m_setup(std::move(setup)) {}
@@ -46,8 +46,8 @@ private:
     std::set<OwnOutput::Kind> m_sentKinds;
 };
 
-/// Returns whether `script` names the global map or the global channel map. Thread-safe.
-bool namesGlobalMap(const QByteArray &script);
+/// Returns whether `script` may leave something in a global map. Thread-safe.
+bool mayFillGlobalValue(const QByteArray &script);
 /// Returns whether `script` may take text of other messages out of a global map, after which
 /// nothing shows where its words are from. Thread-safe.
 bool mayEmptyGlobalValue(const QByteArray &script);

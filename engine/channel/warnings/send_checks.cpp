@@ -67,6 +67,18 @@ QByteArray decodedIfBase64(const QByteArray &content)
                                                                    : QByteArray();
 }
 
+QByteArrayList sharedTextsOf(const CompiledChannel &compiled)
+{
+    const ScriptMaps maps = sharedMaps(compiled);
+    QByteArrayList texts = maps.configuration ? textsOfValues(*maps.configuration)
+                                              : QByteArrayList();
+    for (const SharedMap *map : {maps.globalChannel, maps.global}) {
+        if (map)
+            texts += textsOfValues(map->snapshot());
+    }
+    return texts;
+}
+
 // An alert may quote a message, and add lines that are no segments.
 bool addsLinesOfText(const OwnWording &wording)
 {
@@ -496,18 +508,6 @@ WordFinder wordFinder(const CompiledChannel &compiled, std::shared_ptr<const Out
 QString wordOf(const Diagnostic &warning)
 {
     return isRoutedWord(warning) ? warning.arguments.last() : warning.arguments.first();
-}
-
-QByteArrayList sharedTextsOf(const CompiledChannel &compiled)
-{
-    const ScriptMaps maps = sharedMaps(compiled);
-    QByteArrayList texts = maps.configuration ? textsOfValues(*maps.configuration)
-                                              : QByteArrayList();
-    for (const SharedMap *map : {maps.globalChannel, maps.global}) {
-        if (map)
-            texts += textsOfValues(map->snapshot());
-    }
-    return texts;
 }
 
 Diagnostics checkRoutedWords(const CompiledChannel &compiled, const WordFinder &findWords,

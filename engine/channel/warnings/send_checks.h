@@ -41,8 +41,6 @@ WordFinder wordFinder(const CompiledChannel &compiled, const ProcessingContext &
 WordFinder wordFinder(const CompiledChannel &compiled, std::shared_ptr<const OutputSources> read);
 /// Returns the word that a warning of a WordFinder is about.
 QString wordOf(const Diagnostic &warning);
-/// Returns the values of the configuration map and the global maps.
-QByteArrayList sharedTextsOf(const CompiledChannel &compiled);
 
 /// Like checkRouted(), but looks only for words, since a report may quote any other damage.
 Diagnostics checkRoutedWords(const CompiledChannel &compiled, const WordFinder &findWords,

@@ -29,6 +29,8 @@
 #include <QFile>
 #include <QRegularExpression>
 
+#include <ranges>
+
 namespace millrace {
 
 namespace {
@@ -440,20 +442,25 @@ std::optional<CallAnswer> executeInPreview(JSContext *context, const Statement &
     return answerToSkippedUpdate();
 }
 
-// A query may well be made with a missing key, and find nothing. Returns false with a pending
-// exception if `s` must not run.
+// A condition may well have a missing key, and match nothing, so only the values that are written
+// count. Returns false with a pending exception if `s` must not run.
 bool admitStatement(JSContext *context, const Statement &s)
 {
     static const QRegularExpression change(
-        uR"(\A(?:\s|--.*|/\*(?s:.*?)\*/|[{?=])*+(?:insert|update|merge|replace|delete|call|exec|execute))"
-        uR"(\s+(?:(?:or\s+\w+|ignore|into|from)\s+)*([^\s(]*))"_s,
+        uR"(\A(?:\s|--.*|/\*(?s:.*?)\*/|[{?=])*+(?:insert|update|merge|replace|call|exec|execute))"
+        uR"(\s+(?:(?:or\s+\w+|ignore|into)\s+)*([^\s(]*))"_s,
         QRegularExpression::CaseInsensitiveOption);
     const QRegularExpressionMatch match = change.match(s.text);
     if (!match.hasMatch())
         return true;
 
-    OwnOutput output{OwnOutput::Kind::Statement, match.captured(1), {s.text.toUtf8()}};
-    for (const Value &parameter : s.parameters) {
+    static const QRegularExpression condition(uR"('[^']*'(*SKIP)(*FAIL)|\bwhere\b)"_s,
+                                              QRegularExpression::CaseInsensitiveOption);
+    const QString written = s.text.left(s.text.indexOf(condition));
+    OwnOutput output{OwnOutput::Kind::Statement, match.captured(1), {written.toUtf8()}};
+    const qsizetype count = written.size() < s.text.size() ? written.count(u'?')
+                                                           : qsizetype(s.parameters.size());
+    for (const Value &parameter : s.parameters | std::views::take(count)) {
         if (const QString *text = parameter.get<QString>())
             output.texts += text->toUtf8();
     }

@@ -6,6 +6,7 @@ import contextlib
 import pathlib
 import sqlite3
 import sys
+import xml.etree.ElementTree as ET
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "support"))
 from driver import until
@@ -62,6 +63,10 @@ def insert(text, table="doses"):
     return f"""db().executeUpdate("insert into {table} values ('" + {text} + "')");"""
 
 
+def execute(statement):
+    return f'db().executeUpdate("{statement}");'
+
+
 def post(text):
     return f"post(new java.lang.String({text}).getBytes());"
 
@@ -82,6 +87,7 @@ def a_writer_does_not_send_a_word_that_it_has_made(box):
         f"java.nio.file.Files.writeString(java.nio.file.Paths.get(dir + 'a'), {DOSE});": ([], HELD),
         insert(DOSE): ([], HELD),
         bind + "db().executeUpdate('insert into doses values (?)', p);": ([], HELD),
+        execute(f"update doses set v = 'where \" + {DOSE} + \"' where v = 1"): ([], HELD),
         post(DOSE): ([], HELD),
         f"{smtp}.send('c@d.test', '', 'Dose', {DOSE});": ([], HELD),
         f"try {{ {write(DOSE)} }} catch (e) {{}}": ([], HELD),
@@ -94,6 +100,8 @@ def a_writer_does_not_send_a_word_that_it_has_made(box):
         insert(DOSE, "audit") + write("'a'"): (["a", DAMAGED], RECORDED),
         f"$gc('k', {DOSE}); var k = $gc('k'); $gc('k', '');" + write("k"): ([DAMAGED], RECORDED),
         # These are right.
+        execute("delete from doses where v = '\" + {}.id + \"'") + insert("'a'"): (["a"], []),
+        execute("update doses set v = 1 where v = '\" + {}.id + \"'"): ([], []),
         write(DOSE, "debug.txt") + write("'a'"): ([DAMAGED, "a"], []),
         write(DOSE, "errorLog") + write("'a'"): ([DAMAGED, "a"], []),
         write("{}.dose || 'undefined'"): (["undefined"], []),
@@ -122,6 +130,29 @@ def a_writer_does_not_send_a_word_that_it_has_made(box):
             if found != cases[script] or row["status"] != ("Error" if found[1] else "Sent"):
                 wrong.append((script, found, row["status"]))
     expect(wrong, [])
+
+
+LIBRARY = """<codeTemplateLibrary version="4.5.2"><id>l</id><name>l</name>
+<enabledChannelIds><string>out</string></enabledChannelIds>
+<codeTemplates><codeTemplate version="4.5.2">
+<id>t</id><name>t</name><contextSet><delegate><contextType>DESTINATION_DISPATCHER</contextType>
+</delegate></contextSet>
+<properties class="com.mirth.connect.model.codetemplates.BasicCodeTemplateProperties">
+<type>FUNCTION</type><code/></properties></codeTemplate></codeTemplates></codeTemplateLibrary>"""
+
+
+@check
+def a_copy_does_not_stop_the_delivery_of_a_code_template(box):
+    receivers = Receivers(box, "got", Peer(box, Http))
+    library = ET.XML(LIBRARY)
+    library.find(".//code").text = receivers.script("function deliver() {" + insert("'a'") + "}")
+    file = box.folder / "library.xml"
+    file.write_bytes(ET.tostring(library))
+    box.serve()
+    box.run("import", "--accept", "code-templates", file)
+    box.serve(box.channel("out", None, script_writer(receivers.script(write(DOSE) + "deliver();"))))
+    box.send("out", b"a")
+    expect(receivers.content(), [DAMAGED, "a"])
 
 
 @check
@@ -235,6 +266,35 @@ def a_reader_does_not_make_its_word_look_received(box):
     expect_in_targets(box, {name: output for name, (_, output) in cases.items()})
     log = box.data / "serve.log"
     until(lambda: "has gone out with" in log.read_text(), "the report of the file")
+
+
+@check
+def a_reader_does_not_return_a_word_that_it_has_made(box):
+    peer, note = Peer(box, Http, reply(200)), box.folder / "note.txt"
+    note.write_text(MASS)
+    # For each channel: the script of its reader, and the outcomes.
+    cases = {
+        "made": (f"return ['a', {DOSE}, 'b'];", ["delivered", "delivered", "failed"]),
+        "read": (f"return FileUtil.read('{note}');", ["delivered"]),
+        "bytes": (f"return new java.lang.String(FileUtil.readBytes('{note}'));", ["delivered"]),
+        "queued": ("return $('queue').shift();", ["delivered"]),
+        "meant": ("return 'kind=undefined';", ["delivered"]),
+    }
+
+    def channel(name, script):
+        settings = {"script": script, "pollOnStart": True, "pollingFrequency": 3600000}
+        reader = "JavaScript Reader", "JavaScriptReceiver", settings
+        deploy = {"deployScript": f"$gc('queue', [String(FileUtil.read('{note}'))]);"}
+        sender = http_sender(peer, content=ENCODED)
+        return box.channel(name, reader, sender, settings=deploy if name == "queued" else {})
+
+    box.serve(*(channel(name, script) for name, (script, _) in cases.items()))
+    for name, (_, expected) in cases.items():
+        until(lambda name=name, ends=expected: sorted(outcomes(box, name)) == ends, name)
+    expect(
+        sorted(body.decode() for body in peer.received),
+        ["a", MASS, MASS, MASS, "b", "kind=undefined"],
+    )
 
 
 if __name__ == "__main__":

@@ -187,6 +187,7 @@ def a_damaged_reply_is_withheld_unless_a_receiver_has_the_message(box):
     echo = "$r('r', 'dose=' + msg);"
     answers = "return 'dose=' + {}.dose;"
     write = f"FileUtil.write('{box.folder}/kept', false, 'a');"
+    folder = f"new java.io.File('{box.folder}/made').mkdir();"
     passed = (200, b"dose=undefined")
     # For each channel: its step, destination, response, request, reply and whether it fails.
     cases = {
@@ -196,6 +197,7 @@ def a_damaged_reply_is_withheld_unless_a_receiver_has_the_message(box):
         "answered": ("1;", script_writer(answers), "d1", b"a", (500, b""), True),
         "written": ("1;", script_writer(write + answers), "d1", b"a", passed, True),
         "buffered": ("1;", script_writer("$gc('k', 'a');" + answers), "d1", b"a", passed, True),
+        "folder-by-step": (folder, script_writer(answers), "d1", b"a", passed, True),
         "written-by-step": (write + damaged, None, "r", b"a", passed, True),
         "echo": (echo, None, "r", b"undefined", passed, False),
         "relayed": ("1;", http_sender(answering), "d1", b"a", (200, b"undefined"), False),

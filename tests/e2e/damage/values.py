@@ -301,6 +301,18 @@ JOINED = [
     joining(r"Doe\F\A", "m.n.substr(0, 5)", PERSON),
     joining("Doe|Ann", "m.a + '|' + m.b", '{"a":"Doe","b":"Ann","note":"x|y"}'),
     joining("Doe|Ann", "m.a + '|' + m.b", '{"a":"Doe","b":"Ann","key":"Doe|Ann"}'),
+    joining(
+        "Ann Doe|1980",
+        "m.a + ' ' + m.b + '|' + m.d.replace('-', '')",
+        '{"a":"Ann","b":"Doe","d":"19-80","key":"Doe|1980"}',
+    ),
+    joining("Doe|Ann", "m.n.split(`|`).join('|')", PERSON),
+    joining(
+        "Doe|Ann",
+        "(u => u.substringBefore(m.n, '|') + '|' + u.substringAfter(m.n, '|'))"
+        "(org.apache.commons.lang3.StringUtils)",
+        PERSON,
+    ),
     joining("Doe|Ann", "m.n.split('|').join('|')", PERSON),
     joining("Doe|Ann", r"m.n.split(/\|/).join('|')", PERSON),
     joining("Doe|Ann", "(s => m.n.split(s).join(s))('|')", PERSON),

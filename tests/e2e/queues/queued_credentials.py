@@ -184,6 +184,16 @@ def a_token_may_change_while_its_server_stays(box):
     box.expect_attempt_with("second-token")
 
 
+@check
+def another_key_with_the_same_host_does_not_hold_a_message(box):
+    box.serve(box.version(box.old, "${token}", step=FROM_MAP + "$cfg('dbHost');"))
+    box.configure(labUrl=box.old.url, dbHost="127.0.0.1", token="old-token")
+    box.send_all("out", ["first"])
+    until(lambda: box.old.received, "the first attempt")
+    box.configure(labUrl=box.old.url, dbHost="db.test", token="second-token")
+    box.expect_attempt_with("second-token")
+
+
 COPY = "$gc('copy', $cfg('token'));"
 IN_HEADERS = "var h = new java.util.HashMap(); h.put('X-Api-Key', $cfg('token')); $gc('h', h);"
 BY_HEADERS = {"useHeadersVariable": True, "headersVariable": "h"}
@@ -249,7 +259,6 @@ ORIGINS = {
     "mapheaders": ("$c('url', $cfg('mapheadersUrl'));" + IN_HEADERS, "none", BY_HEADERS),
     "table": ("$c('url', LookupHelper.get('sites', 'table'));", "${token}", {}),
     "global": ("$gc('url', FILE);" + COPY, "${copy}", {}),
-    "globalobject": ("$g('sites', {lab: FILE}); $c('url', $g('sites').lab);", "${token}", {}),
     "deployed": ("$c('url', URL);" + COPY, "${copy}", {}),
     "fixeddeployed": (IN_HEADERS, "none", BY_HEADERS),
 }
@@ -264,6 +273,11 @@ def a_new_token_stays_away_from_a_server_that_has_been_replaced(box):
 def a_renewed_token_reaches_a_server_that_is_still_in_use(box):
     cases = ORIGINS | {
         "file": ("$c('url', FILE);" + COPY, "${copy}", {}),
+        "cache": (
+            "$gc('urls', {lab: msg == 'first' ? FILE : ''}); $c('url', $gc('urls').lab);" + COPY,
+            "${copy}",
+            {},
+        ),
         "twoservers": ("$gc('url', msg == 'first' ? URL : OTHER);" + COPY, "${copy}", {}),
         "twofromfile": ("$c('url', msg == 'first' ? FILE : OTHER);" + COPY, "${copy}", {}),
     }
