@@ -474,6 +474,7 @@ QByteArrayList splitBetweenValues(const QByteArray &value, char separator,
 {
     QSet<QString> byThemselves;
     QSet<std::pair<QString, QString>> withinValues;
+    bool isKnownAsWhole = false;
     const QString whole = comparableValue(value);
     for (const QByteArray &each : known) {
         const QString text = comparableValue(each);
@@ -481,6 +482,7 @@ QByteArrayList splitBetweenValues(const QByteArray &value, char separator,
             byThemselves += text;
             continue;
         }
+        isKnownAsWhole |= text == whole;
         // A step may have cut it within a word.
         const QByteArrayList parts = (text.startsWith(whole) ? value : each).split(separator);
         for (qsizetype i = 1; i < parts.size(); ++i)
@@ -489,6 +491,13 @@ QByteArrayList splitBetweenValues(const QByteArray &value, char separator,
     byThemselves.remove(QString());
 
     const QByteArrayList parts = value.split(separator);
+    // A short part, such as the S of "S|R", is easily another value by chance.
+    const auto isValue = [&](const QByteArray &part) {
+        return byThemselves.contains(comparableValue(part));
+    };
+    if (isKnownAsWhole && !std::ranges::all_of(parts, isValue))
+        return {value};
+
     QByteArrayList fields{parts.first()};
     bool isWithinValue = false;
     for (qsizetype i = 1; i < parts.size(); ++i) {
@@ -497,8 +506,7 @@ QByteArrayList splitBetweenValues(const QByteArray &value, char separator,
         const bool hasWords = !words.first.isEmpty() || !words.second.isEmpty();
         isWithinValue = (hasWords || isWithinValue) && withinValues.contains(words)
             && !byThemselves.contains(words.first) && !byThemselves.contains(words.second)
-            && !byThemselves.contains(comparableValue(parts[i - 1]))
-            && !byThemselves.contains(comparableValue(parts[i]));
+            && !isValue(parts[i - 1]) && !isValue(parts[i]);
         if (isWithinValue)
             fields.last().append(separator).append(parts[i]);
         else

@@ -145,7 +145,7 @@ bool mayFillGlobalValue(const QByteArray &script)
 bool mayEmptyGlobalValue(const QByteArray &script)
 {
     static const QRegularExpression change(
-        uR"(\bglobal\w*Map\.put|\$gc?\([^,()]*,|)"
+        uR"((\bglobal\w*Map\.put\w*|\$gc?)\([^,()]*,\s*(''|""|null\b|\[\]|\{\}|new\b)|)"
         uR"(\.(remove\w*|clear|poll\w*|shift|pop|splice|take|drainTo|setLength)\()"_s);
     return (namesGlobalMap(script) || searchesAllMaps(script))
         && QString::fromLatin1(script).contains(change);

@@ -89,6 +89,7 @@ def a_writer_does_not_send_a_word_that_it_has_made(box):
         bind + "db().executeUpdate('insert into doses values (?)', p);": ([], HELD),
         execute(f"update doses set v = 'where \" + {DOSE} + \"' where v = 1"): ([], HELD),
         post(DOSE): ([], HELD),
+        "$gc('token', 't');" + post(DOSE): ([], HELD),
         f"{smtp}.send('c@d.test', '', 'Dose', {DOSE});": ([], HELD),
         f"try {{ {write(DOSE)} }} catch (e) {{}}": ([], HELD),
         insert("'a'") + insert(DOSE): (["a"], HELD),

@@ -295,6 +295,7 @@ JOINED = [
     joining(ESCAPED, "m.n", PERSON, then="msg = 'gone';"),
     joining(ESCAPED, "new XML(m).@n.toString()", '<p n="Doe&#124;Ann"/>'),
     joining(ESCAPED, r"m.split(/\r/)[1].slice(5).replace('\\F\\', '|')", f"{MSH}NTE||{ESCAPED}"),
+    joining(r"S\F\R", "m.n", '{"n":"S|R","priority":"S"}'),
     joining(ESCAPED + "|LAB", "m.n + '|' + 'LAB'", PERSON),
     joining(ESCAPED + "|F", "[m.row.column1, m.row.column2].join('|')", "Doe|Ann,F", "DELIMITED"),
     joining(r"DOE\F\ANN", "m.n.toUpperCase()", PERSON),
