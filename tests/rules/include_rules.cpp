@@ -204,10 +204,11 @@ const std::vector<Module> modules = {
 // the folders together, such as QuickJsPool and ScriptCompiler.
 const QString scriptModule = "engine/script/";
 const QStringList lowestScriptHeaders = {
-    "callable_object.h", "java_classes.h",     "native_guard.h",    "near_miss.h",
-    "script_access.h",   "script_context.h",   "script_heap.h",     "script_lookups.h",
-    "script_pool.h",     "script_reference.h", "script_services.h", "shared_map.h",
-    "step_generator.h",  "tether.h",           "text_reader.h",     "undecoded_text.h"};
+    "callable_object.h",  "java_classes.h",   "native_guard.h",     "near_miss.h",
+    "own_output_check.h", "script_access.h",  "script_context.h",   "script_heap.h",
+    "script_lookups.h",   "script_pool.h",    "script_reference.h", "script_services.h",
+    "shared_map.h",       "step_generator.h", "tether.h",           "text_reader.h",
+    "undecoded_text.h"};
 const QStringList scriptLayers = {"js/",          "e4x/",   "realm/", "analysis/", "mistakes/",
                                   "portability/", "trace/", "host/",  "java/"};
 

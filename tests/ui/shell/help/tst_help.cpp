@@ -129,7 +129,7 @@ private Q_SLOTS:
         HelpIndex index(library);
         const std::pair<QString, QString> expectations[] = {
             {u"Consumer group"_s, u"Kafka Listener"_s},
-            {u"stage"_s, u"Terms"_s},
+            {u"terms"_s, u"Terms"_s},
             {u"lost key"_s, u"If the key is lost"_s},
             {u"one server is not enough"_s, u"Use more than one machine"_s}};
         for (const auto &[query, heading] : expectations) {
