@@ -83,6 +83,8 @@ private Q_SLOTS:
             "revocation.cpp: subject", // Of a peer's certificate.
             "script_contexts.cpp: warning.text()", // See routingWarning().
             "script_contexts.cpp: warning.text()", // That of a script, which quotes no content.
+            "script_contexts.cpp: warning.text()", // A word of placeholderWords() and a kind of
+                                                   // call.
             "source_queue.cpp: text", // The callers pass literals.
             "static_resources.cpp: encoded.warning->text()", // Names only a charset.
         };
