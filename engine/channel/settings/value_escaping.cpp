@@ -496,7 +496,7 @@ QByteArrayList splitBetweenValues(const QByteArray &value, char separator,
         return byThemselves.contains(comparableValue(part));
     };
     if (isKnownAsWhole && !std::ranges::all_of(parts, isValue))
-        return {value};
+        byThemselves.removeIf([](const QString &each) { return each.size() <= 2; });
 
     QByteArrayList fields{parts.first()};
     bool isWithinValue = false;

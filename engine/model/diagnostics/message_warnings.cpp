@@ -48,8 +48,7 @@ std::vector<DiagnosticType> runningScriptRows()
          .lifetime = WarningLifetime::Input,
          .meaning = "A script has routed this message while its own had a warning with the level "
                     "Fail, or has damaged what it routed or returned. A word such as `undefined` "
-                    "fails only "
-                    "the destinations that would send it.",
+                    "fails only the destinations that would send it.",
          .remedy = "Correct the cause in that channel, and process its message again.",
          .texts = {{"", "The channel \"%1\" has made this message from a damaged one (%2)."},
                    {"own", "A script of the channel \"%1\" has damaged this message (%2)."},

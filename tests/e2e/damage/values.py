@@ -307,6 +307,9 @@ JOINED = [
         "m.a + ' ' + m.b + '|' + m.d.replace('-', '')",
         '{"a":"Ann","b":"Doe","d":"19-80","key":"Doe|1980"}',
     ),
+    joining(
+        "Doe|1980", "m.b + '|' + m.d.replace('-', '')", '{"b":"Doe","d":"19-80","key":"Doe|1980"}'
+    ),
     joining("Doe|Ann", "m.n.split(`|`).join('|')", PERSON),
     joining(
         "Doe|Ann",
