@@ -28,7 +28,7 @@ create python python=3.15
 create node nodejs=26
 
 mkdir -p "$prefix/bin"
-ln -sf "$prefix"/{cmake/bin/{cmake,ctest},java/bin/{java,javac,jar,keytool},node/bin/{node,npm,npx}} "$prefix/bin/"
+ln -sf "$prefix"/{cmake/bin/{cmake,ctest},java/bin/{java,javac,javadoc,jar,keytool},node/bin/{node,npm,npx}} "$prefix/bin/"
 ln -sf "$prefix"/python/bin/python3{,.15} "$prefix/bin/"
 
 # The compilers use Debian's C library, and write no path of theirs into a program.

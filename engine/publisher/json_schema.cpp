@@ -9,18 +9,17 @@
 
 #include <nlohmann/json.hpp>
 
+// Identifies the adapters by their namespace. They cannot be declared here, because valijson 1.0
+// has classes where 1.0.3 has templates.
 namespace valijson::adapters {
-class NlohmannJsonArray;
-class NlohmannJsonObject;
+void isValijsonAdapter(const void *);
 } // namespace valijson::adapters
 
-// Otherwise nlohmann/json takes these for containers, and asks for their iterators before valijson
+// Otherwise nlohmann/json takes them for containers, and asks for their iterators before valijson
 // has defined them.
-template<>
-struct nlohmann::adl_serializer<valijson::adapters::NlohmannJsonArray>
-{};
-template<>
-struct nlohmann::adl_serializer<valijson::adapters::NlohmannJsonObject>
+template<typename T>
+    requires requires(const T *adapter) { isValijsonAdapter(adapter); }
+struct nlohmann::adl_serializer<T>
 {};
 
 #define VALIJSON_USE_EXCEPTIONS 1 // Otherwise a bad schema aborts the process.
