@@ -27,8 +27,9 @@ add_compile_options($<$<CONFIG:RelWithDebInfo,Release>:-fno-semantic-interpositi
 # Only some builds of GCC do this by default.
 add_link_options(LINKER:--as-needed)
 # Debian's C++ library is older than the compiler's, so the programs get a copy of that. Linking it
-# statically would put it beside the one that Qt loads, and the two would mix their locales.
-execute_process(COMMAND g++ -print-file-name=libstdc++.so.6
+# statically would put it beside the one that Qt loads, and the two would mix their locales. The
+# name is the one that the linker finds, because libstdc++.so.6 may be Debian's.
+execute_process(COMMAND g++ -print-file-name=libstdc++.so
     OUTPUT_VARIABLE compilers_library OUTPUT_STRIP_TRAILING_WHITESPACE COMMAND_ERROR_IS_FATAL ANY)
 set(CMAKE_BUILD_RPATH "${PROJECT_BINARY_DIR}/lib")
 set(MILLRACE_CXX_LIBRARY "${CMAKE_BUILD_RPATH}/libstdc++.so.6")
