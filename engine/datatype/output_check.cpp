@@ -55,18 +55,35 @@ bool hasNotANumber(QByteArrayView text)
     return matchesAround(text, "NaN", notANumber);
 }
 
-// The text of a script's error, which a channel may report on purpose, does not count.
-bool hasUndefined(QByteArrayView text)
+// A script can change the case of a word. NAN is not among the results, because initials and the
+// start of a name spell it too. Nor is INVALID DATE, which is an ordinary reason for a rejection.
+struct RecasedWord
 {
-    constexpr QByteArrayView word = "undefined";
+    const char *word;
+    const char *mark;
+    const char *conversion; // A pattern for the calls that give it.
+};
+constexpr char upperCasing[] = R"((pper-?[Cc]ase|capitalize\w*)\s*\()";
+constexpr RecasedWord recasedWords[] = {
+    {"UNDEFINED", "undefined", upperCasing},
+    {"Undefined", "undefined", upperCasing},
+    {"[OBJECT OBJECT]", "[object Object]", upperCasing},
+    {"[object object]", "[object Object]", R"(ower-?[Cc]ase\s*\()"}};
+
+// The text of an error, which a channel may report on purpose, does not count.
+bool hasWordOutsideErrors(QByteArrayView text, QByteArrayView word)
+{
     constexpr qsizetype reach = 160;
     static const QRegularExpression errorStart(
-        uR"(([Cc]annot (read|call|set|delete|convert)\b[^\r\n]*\b(of|from|convert) |it is \S{0,6})$)"_s);
+        uR"((cannot (read|call|set|delete|convert)\b[^\r\n]*\b(of|from|convert) |cannot convert )"
+        uR"(|(?-i:it is|IT IS) \S{0,6})$)"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    static const QRegularExpression errorEnd(uR"(^((?i:undefined is not )|Undefined [a-z]))"_s);
     for (qsizetype at = findBytes(text, word); at >= 0; at = findBytes(text, word, at + 1)) {
         const QByteArrayView before = text.first(at).last(std::min(at, reach));
-        const bool isInError = QString::fromLatin1(before).contains(errorStart)
-            || before.endsWith("annot convert ") || text.sliced(at).startsWith("undefined is not ");
-        if (!isInError)
+        const QByteArrayView rest = text.sliced(at, std::min(text.size() - at, reach));
+        if (!QString::fromLatin1(before).contains(errorStart)
+            && !QString::fromLatin1(rest).contains(errorEnd))
             return true;
     }
     return false;
@@ -318,6 +335,12 @@ public:
             || std::ranges::any_of(wording().templates, hasDefect);
     }
 
+    bool mayBeRecased(const QByteArray &word)
+    {
+        return wording().recasedWords.contains(word)
+            || wordsMadeByChangeOfCase(m_check.templateText).contains(word);
+    }
+
     const OwnWording &wording()
     {
         if (!m_wording)
@@ -392,11 +415,15 @@ std::optional<Diagnostic> findBrokenLine(const QByteArray &output, const OutputC
 
 bool isPlaceholder(const QByteArray &word, const QByteArray &output, DefectOrigins &origins)
 {
+    const QByteArray mark = markOfWord(word);
+    if (mark != word && !origins.mayBeRecased(word))
+        return false;
+
     const auto hasWord = [&word](const QByteArray &text) { return suppliesWord(text, word); };
     const auto givesWord = [&](const QByteArray &literal) {
         return literalSuppliesWord(literal, word, output);
     };
-    return !origins.isFromOutside(word, hasWord) && !origins.isInTemplates(hasWord)
+    return !origins.isFromOutside(mark, hasWord) && !origins.isInTemplates(hasWord)
         && std::ranges::none_of(origins.wording().literals, givesWord);
 }
 
@@ -426,7 +453,7 @@ Diagnostics findPlaceholders(const QByteArray &output, const QString &label, Def
 QByteArrayList placeholderWords(const QByteArray &text)
 {
     QByteArrayList words;
-    if (hasUndefined(text))
+    if (hasWordOutsideErrors(text, "undefined"))
         words += "undefined";
     for (const char *word : {"Invalid Date", "[object Object]", "[native code]"}) {
         if (hasBytes(text, word))
@@ -438,7 +465,32 @@ QByteArrayList placeholderWords(const QByteArray &text)
         words += "NaN";
     if (hasNullField(text) && containsHl7(text)) // Other formats may define that word.
         words += "null";
+    for (const RecasedWord &each : recasedWords) {
+        if (hasWordOutsideErrors(text, each.word))
+            words += each.word;
+    }
     return words.isEmpty() || text.isValidUtf8() ? words : QByteArrayList();
+}
+
+QByteArray markOfWord(const QByteArray &word)
+{
+    for (const RecasedWord &each : recasedWords) {
+        if (word == each.word)
+            return each.mark;
+    }
+    return word;
+}
+
+QByteArrayList wordsMadeByChangeOfCase(const QByteArray &code)
+{
+    const QString text = QString::fromLatin1(code);
+    QByteArrayList words;
+    for (const RecasedWord &each : recasedWords) {
+        if (!code.contains(each.word)
+            && text.contains(QRegularExpression(QString::fromLatin1(each.conversion))))
+            words += each.word;
+    }
+    return words;
 }
 
 QByteArrayList suspectMarksIn(const QByteArray &text)

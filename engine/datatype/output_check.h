@@ -24,11 +24,17 @@ struct OwnWording
     QByteArrayList literals = {}; ///< Of its scripts, except for those that are only searched for.
     QByteArrayList templates = {}; ///< The outbound templates.
     bool copiesMarkup = false; ///< Whether a script or stylesheet asks for the XML of elements.
+    QByteArrayList recasedWords = {}; ///< The wordsMadeByChangeOfCase() of its scripts.
 };
 
 /// Returns the words in `text` that a script makes of a value that is missing or is no text,
-/// wherever they are from. Reentrant.
+/// wherever they are from, also after a change of case. Reentrant.
 QByteArrayList placeholderWords(const QByteArray &text);
+/// Returns what suspectMarksIn() has for one of the placeholderWords(). Reentrant.
+QByteArray markOfWord(const QByteArray &word);
+/// Returns the placeholderWords() that a script or template can make by changing the case of text.
+/// It leaves out those that `code` has itself, as in `counts.UNDEFINED`. Reentrant.
+QByteArrayList wordsMadeByChangeOfCase(const QByteArray &code);
 /// Names what OutputCheck::checkValues() would take for damage in `text`. Reentrant.
 QByteArrayList suspectMarksIn(const QByteArray &text);
 

@@ -146,6 +146,7 @@ void ChannelWording::analyze() const
         m_texts->own.literals = m_texts->allLiterals;
         m_texts->own.literals.removeIf([](const QByteArray &each) { return each.size() < 2; });
         m_texts->own.copiesMarkup = mentions(u"toXMLString"_s) || mentions(u"xsl:copy"_s);
+        m_texts->own.recasedWords = wordsMadeByChangeOfCase(allCode());
     });
 }
 
@@ -181,8 +182,9 @@ bool ChannelWording::looksFor(const QString &word) const
     if (!m_texts)
         return false;
     const QRegularExpression test(
-        uR"(\btypeof\b[^=;\n]*=+\s*['"]\w+(*SKIP)(*FAIL)|(['"/]|\bis)%1)"_s.arg(
-            QRegularExpression::escape(word)));
+        uR"(\btypeof\b[^=;\n]*=+\s*['"]\w+(*SKIP)(*FAIL)|(['"/]|\bis)(%1|%2))"_s.arg(
+            QRegularExpression::escape(word),
+            QRegularExpression::escape(QString::fromLatin1(markOfWord(word.toLatin1())))));
     return std::ranges::any_of(std::as_const(m_texts->scripts), [&test](const QByteArray &script) {
         return QString::fromLatin1(script).contains(test);
     });

@@ -175,7 +175,7 @@ Diagnostics knownDamageIn(const QByteArray &output, const ConnectorMessage &mess
                                                        : hasOneOf(output, damage.signs);
         // Base64 can spell NaN, and JSON has a null of its own.
         const bool isByChance = hasSign && isRoutedWord(damage.warning)
-            && !suspectMarksIn(output).contains(damage.signs.first());
+            && !suspectMarksIn(output).contains(markOfWord(damage.signs.first()));
         if (hasSign && !isByChance && !hasOneOf(output, damage.intactForms))
             found += damage.warning;
     }

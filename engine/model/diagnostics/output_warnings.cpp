@@ -128,9 +128,11 @@ std::vector<DiagnosticType> outputWarnings()
          .reach = WarningReach::Output,
          .meaning = "The output has `undefined`, `NaN`, `Invalid Date`, `[object Object]`, the "
                     "name of a byte array, or an HL7 field that is `null`. Scripts write these for "
-                    "a value that is missing or is no text. A word is exempt if it is in the "
-                    "message, a response, the channel's own texts, the configuration map, a global "
-                    "map, or anything that a script has read for this message.",
+                    "a value that is missing or is no text. If the channel changes the case of "
+                    "text, `undefined` and `[object Object]` also count in their new case, as in "
+                    "`UNDEFINED`. A word is exempt if it is in the message, a response, the "
+                    "channel's own texts, the configuration map, a global map, or anything that a "
+                    "script has read for this message.",
          .remedy = "Supply a default, as in `codes[key] || ''`. Write an object with "
                    "`JSON.stringify()`.",
          .texts = {{"", "The output has “%1” instead of a value."},

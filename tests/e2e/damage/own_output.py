@@ -249,6 +249,7 @@ def a_reader_does_not_make_its_word_look_received(box):
     # For each target: the script of its reader, and the output.
     cases = {
         "made": (route("made", DOSE), ""),
+        "upper": (route("upper", f"({DOSE}).toUpperCase()"), ""),
         "read": (route("read", f"FileUtil.read('{note}')"), MASS),
         "kept": ("var k = $gc('k'); globalChannelMap.remove('k');" + route("kept", "k"), MASS),
         "file": (f"FileUtil.write('{box.folder}/a', false, {DOSE});" + route("file", "'a'"), "a"),

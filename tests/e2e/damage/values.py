@@ -109,6 +109,24 @@ WORDS = [
     keeps("undefined", "msg = {b: 'x'}[msg] || 'undefined';"),
     keeps("<a>undefined</a>", "msg = <a>undefined</a>.toXMLString();"),
     keeps("a undefined", MSG, "${v} undefined"),
+    in_hl7(fails(WORD, SET % f"({FAMILY} + '^' + {LOOKUP}).toUpperCase()")),
+    fails(WORD, value("'' + msg.id"), "${v.toUpperCase()}"),
+    fails(WORD, "var n = '' + msg.id; msg = n.charAt(0).toUpperCase() + n.slice(1);"),
+    keeps("INVALID DATE", "msg = ('Invalid ' + msg).toUpperCase();", message="date"),
+    fails(WORD, "msg = ('' + {}).toLowerCase();"),
+    keeps(MASS.upper(), "msg = msg.toUpperCase();", message=MASS),
+    keeps("UNDEFINED", "msg = ({b: 'x'}[msg] || 'undefined').toUpperCase();"),
+    keeps(
+        "SEX_UNDEFINED", "var n = {}; n.SEX_UNDEFINED = 0; msg = Object.keys(n)[0].toUpperCase();"
+    ),
+    keeps('{"isUndefined":"A"}', "msg = JSON.stringify({isUndefined: 'a'.toUpperCase()});"),
+    keeps("NAN", "msg = msg.slice(0, 3).toUpperCase();", message="Nancy"),
+    keeps(None, "try { msg.a.b; } catch (e) { msg = e.message.toUpperCase(); }"),
+    keeps(
+        MASS.upper(),
+        "msg = String(new java.lang.String(FileUtil.decode(msg))).toUpperCase();",
+        message="YW4gdW5kZWZpbmVkIG1hc3M=",
+    ),
     keeps(
         MASS,
         "msg = new java.lang.String(FileUtil.decode(msg));",
@@ -453,6 +471,7 @@ def a_script_does_not_make_damage_look_received(box):
 def a_javascript_writer_does_not_get_a_damaged_variable(box):
     step = (
         value("'x' + msg.id") + "$c('w', 'right'); $c('n', String(0 / 0)); $c('o', {a: undefined});"
+        "$c('u', ('x' + msg.id).toUpperCase());"
     )
     cases = {
         "$('v')": "",
@@ -462,6 +481,8 @@ def a_javascript_writer_does_not_get_a_damaged_variable(box):
         "$('v').replace('undefined', '')": "x",
         "JSON.stringify($('o'))": "{}",
         "parseFloat($('n')) || 0": "0",
+        "$('u')": "",
+        "$('u').replace(/undefined/i, '')": "X",
     }
 
     def channel(name, expression):
