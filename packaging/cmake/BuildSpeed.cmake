@@ -30,8 +30,8 @@ endif()
 add_compile_options("$<$<COMPILE_LANG_AND_ID:CXX,Clang>:SHELL:-Xclang -fno-pch-timestamp>")
 find_program(MILLRACE_MOLD mold)
 if(MILLRACE_MOLD AND CMAKE_CXX_COMPILER_ID MATCHES "GNU|Clang")
-    # Debian 13's mold cannot read the linker script with which GCC adds libatomic. Nothing needs it.
-    add_link_options(-fuse-ld=mold "$<$<CXX_COMPILER_ID:GNU>:-fno-link-libatomic>")
+    # Debian 13's mold cannot read the linker scripts with which GCC adds a library on demand.
+    add_link_options(-fuse-ld=mold "$<$<CXX_COMPILER_ID:GNU>:-fno-link-libatomic;-shared-libgcc>")
 endif()
 mark_as_advanced(MILLRACE_CCACHE MILLRACE_MOLD)
 

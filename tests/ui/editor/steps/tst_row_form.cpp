@@ -8,10 +8,11 @@
 #include "ui/common/channel_commands/channel_template.h"
 #include "ui/common/code_editor/script_editor.h"
 #include "ui/common/document/data_type_edits.h"
-#include "ui/common/message_filter/choice_list.h"
 #include "ui/common/widgets/code_table_editor.h"
 #include "ui/common/widgets/error_line.h"
 #include "ui/common/widgets/link_button.h"
+
+#include <QListWidget>
 
 namespace tst_row_form {
 
@@ -349,7 +350,7 @@ private Q_SLOTS:
         startRow(NewRow::Set, u"PID-2"_s);
         auto &box = shown<QLineEdit>("rowField");
         QTest::keyClicks(&box, u"jane"_s);
-        const auto *list = box.findChild<ChoiceList *>();
+        const auto *list = box.findChild<QListWidget *>();
         QTRY_VERIFY_WITH_TIMEOUT(list->isVisible(), pollTimeoutMs);
         QTest::keyClick(&box, Qt::Key_Down);
         QTest::keyClick(&box, Qt::Key_Return);
