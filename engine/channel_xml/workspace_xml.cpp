@@ -212,6 +212,21 @@ Result<ConfigurationEntry> readConfigurationEntry(PropertyTree entry)
                               property.string("comment")};
 }
 
+// A formatter of XML may put each text on a line of its own, and no script would find such a key.
+// If the value has several lines, it is not known which breaks are its own, so the entry stays.
+ConfigurationEntry withoutFormatting(ConfigurationEntry entry)
+{
+    const bool isKeyOnOwnLine = entry.key.contains(u'\n') && !entry.key.trimmed().contains(u'\n');
+    if (!isKeyOnOwnLine || entry.value.trimmed().contains(u'\n'))
+        return entry;
+
+    entry.key = entry.key.trimmed();
+    if (entry.value.contains(u'\n'))
+        entry.value = entry.value.trimmed();
+    entry.comment = entry.comment.trimmed();
+    return entry;
+}
+
 PropertyTree writeConfigurationEntry(const ConfigurationEntry &entry)
 {
     PropertyTree property = element(configurationProperty);
@@ -422,7 +437,7 @@ std::optional<ConfigurationMap> readConfigurationMap(const PropertyTree &map)
         Result<ConfigurationEntry> entry = readConfigurationEntry(tree);
         if (!entry)
             return std::nullopt;
-        entries.push_back(std::move(*entry));
+        entries.push_back(withoutFormatting(std::move(*entry)));
     }
     return entries;
 }

@@ -562,6 +562,11 @@ void tst_WorkspaceParts::scriptsSeeTheConfigurationMapAtOnce()
         "<comment>c</comment></com.mirth.connect.util.ConfigurationProperty></entry></map>");
     QCOMPARE(outcome.configurationEntries, 1);
     QCOMPARE(made(u"one"_s), u"new.test/null"_s);
+
+    import("<map><entry><string>\n  host\n</string><com.mirth.connect.util.ConfigurationProperty>"
+           "<value>\n  reformatted.test\n</value>"
+           "</com.mirth.connect.util.ConfigurationProperty></entry></map>");
+    QCOMPARE(made(u"one"_s), u"reformatted.test/null"_s);
 }
 
 void tst_WorkspaceParts::settingsRestrictScripts()
