@@ -7026,6 +7026,18 @@
         <source>Another window also had unsaved edits of an item that was just recovered.</source>
         <translation>Auch ein anderes Fenster hatte ungespeicherte Änderungen an einem soeben wiederhergestellten Element.</translation>
     </message>
+    <message>
+        <source>The login was refused: %1</source>
+        <translation>Die Anmeldung wurde abgelehnt: %1</translation>
+    </message>
+    <message>
+        <source>The engine has a new key, or runs another workspace. Retry attaches to it, and recovers your edits.</source>
+        <translation>Die Engine hat einen neuen Schlüssel oder betreibt einen anderen Arbeitsbereich. „Erneut versuchen“ verbindet damit und stellt die Änderungen wieder her.</translation>
+    </message>
+    <message>
+        <source>Some of your unsaved edits will be lost. Attach anyway?</source>
+        <translation>Einige ungespeicherte Änderungen gehen verloren. Trotzdem verbinden?</translation>
+    </message>
 </context>
 <context>
     <name>millrace::authoring::SampleTraits</name>
@@ -17133,10 +17145,6 @@ Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.
         <translation>Was die Engine und die Skripte protokolliert haben</translation>
     </message>
     <message>
-        <source>The login was refused. What you see may be out of date; unsaved edits are kept.</source>
-        <translation>Die Anmeldung wurde abgelehnt. Die Anzeige kann veraltet sein; ungespeicherte Änderungen bleiben erhalten.</translation>
-    </message>
-    <message>
         <source>Retry</source>
         <translation>Erneut versuchen</translation>
     </message>
@@ -17303,6 +17311,14 @@ Auf der Seite Kanäle ändert das nur den Zeitraum „Seit dem Zurücksetzen“.
     <message>
         <source>Built with Qt %1.</source>
         <translation>Erstellt mit Qt %1.</translation>
+    </message>
+    <message>
+        <source>What you see may be out of date; unsaved edits are kept.</source>
+        <translation>Die Anzeige kann veraltet sein; ungespeicherte Änderungen bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>Some of them will be lost. The others come back when you attach to this engine again.</source>
+        <translation>Einige davon gehen verloren. Die übrigen werden bei der nächsten Verbindung mit dieser Engine wiederhergestellt.</translation>
     </message>
 </context>
 <context>

@@ -207,6 +207,24 @@ void showAttachFailure(QWidget *parent, const QString &host, const Error &error)
     box.exec();
 }
 
+// Skips what `from` cannot read, because rotate-key has already converted the copies on its
+// machine.
+Result<void> reencryptRecoveryCopies(const QString &localFolder, const SecretKey &from,
+                                     const SecretKey &to)
+{
+    for (const QFileInfo &copy : QDir(localFolder + u"/recovery"_s).entryInfoList(QDir::Files)) {
+        QFile file(copy.filePath());
+        if (!file.open(QIODevice::ReadOnly))
+            return Error{ErrorCode::Io, u"%1: %2"_s.arg(file.fileName(), file.errorString())};
+        const Result<QByteArray> plain = from.decryptText(file.readAll());
+        if (!plain)
+            continue;
+        ASSIGN_OR_RETURN(const QByteArray converted, to.encryptText(*plain));
+        RETURN_IF_ERROR(writeFileAtomically(file.fileName(), converted, FileAccess::OwnerOnly));
+    }
+    return {};
+}
+
 } // namespace
 
 Application::Application(const QString &defaultFolder) : m_defaultFolder(defaultFolder)
@@ -234,6 +252,12 @@ void Application::close()
     m_startTimer.reset();
     m_isSafeStart = false;
     m_window.reset();
+    if (const std::optional<SecretKey> key = std::exchange(m_newRecoveryKey, {})) {
+        const Result<void> converted = reencryptRecoveryCopies(
+            m_localFolder, m_remote->services().recoveryKey, *key);
+        if (!converted)
+            Log::warning("app", u"Unsaved edits keep the old key. "_s + converted.error().message);
+    }
     if (m_engine) {
         QFile::remove(startMarkerIn(m_engine->dataDir()));
         // Do not quit when switching to another workspace.
@@ -255,6 +279,7 @@ void Application::close()
     m_remote.reset();
     m_attached.reset();
     m_connectionProblem.clear();
+    m_retryConnection = {};
     m_localFolderLock.reset();
 }
 
@@ -366,10 +391,10 @@ Result<void> Application::attachThroughSsh(const ui::RemoteAddress &address)
                   localFolder);
 }
 
-Result<void> Application::attach(rpc::Dialer dialer, const QString &host,
+Result<void> Application::attach(const rpc::Dialer &dialer, const QString &host,
                                  const QString &localFolder)
 {
-    auto remote = std::make_unique<rpc::RemoteEngine>(std::move(dialer));
+    auto remote = std::make_unique<rpc::RemoteEngine>(dialer);
     Result<void> attached = Error{ErrorCode::Stopped, tr("Attaching was canceled.")};
     {
         QProgressDialog progress(tr("Attaching to the engine…"), tr("Cancel"), 0, 0,
@@ -389,23 +414,63 @@ Result<void> Application::attach(rpc::Dialer dialer, const QString &host,
     m_remote = std::move(remote);
     m_attached = ui::AttachedEngine{host};
     m_localFolder = claimLocalFolder(localFolder);
-    const auto showProblem = [this](const std::function<void()> &retry, const QString &problem) {
-        m_connectionProblem = problem;
-        m_retryLogin = retry;
-        m_window->setConnectionProblem(problem, retry);
-    };
-    const auto retry = [this, showProblem] {
+
+    const auto retryLogin = [this] {
         m_remote->retry();
-        showProblem({}, m_connectionProblem);
+        showConnectionProblem(m_connectionProblem);
+    };
+    // It is queued because it destroys the window, whose link calls it.
+    const auto retryAttaching = [this, dialer, host, localFolder] {
+        QTimer::singleShot(
+            0, this, std::bind_front(&Application::attachAgain, this, dialer, host, localFolder));
     };
     connect(m_remote.get(), &rpc::RemoteEngine::disconnected, this,
-            [showProblem](const QString &problem) { showProblem({}, problem); });
+            [this](const QString &problem) { showConnectionProblem(problem); });
     connect(m_remote.get(), &rpc::RemoteEngine::loginRefused, this,
-            [showProblem, retry](const QString &problem) { showProblem(retry, problem); });
-    connect(m_remote.get(), &rpc::RemoteEngine::connected, this,
-            [showProblem] { showProblem({}, {}); });
+            [this, retryLogin](const QString &problem) {
+                showConnectionProblem(tr("The login was refused: %1").arg(problem), retryLogin);
+            });
+    connect(m_remote.get(), &rpc::RemoteEngine::replaced, this,
+            [this, retryAttaching](const SecretKey &recoveryKey) {
+                m_newRecoveryKey = recoveryKey;
+                showConnectionProblem(
+                    tr("The engine has a new key, or runs another workspace. Retry "
+                       "attaches to it, and recovers your edits."),
+                    retryAttaching);
+            });
+    connect(m_remote.get(), &rpc::RemoteEngine::connected, this, [this] {
+        m_newRecoveryKey.reset();
+        showConnectionProblem({});
+    });
     showWindow();
     return {};
+}
+
+void Application::attachAgain(const rpc::Dialer &dialer, const QString &host,
+                              const QString &localFolder)
+{
+    // A second click would get here from the dialogs of the first.
+    if (!m_newRecoveryKey || QApplication::activeModalWidget())
+        return;
+
+    const bool mayReplaceWindow = m_window->writeRecoveryCopies()
+        || QMessageBox::question(m_window.get(), u"Millrace"_s,
+                                 tr("Some of your unsaved edits will be lost. Attach anyway?"),
+                                 QMessageBox::Yes | QMessageBox::No, QMessageBox::No)
+            == QMessageBox::Yes;
+    if (!mayReplaceWindow)
+        return;
+
+    const Result<void> attached = attach(dialer, host, localFolder);
+    if (!attached && attached.error().code != ErrorCode::Stopped)
+        QMessageBox::warning(m_window.get(), u"Millrace"_s, attached.error().message);
+}
+
+void Application::showConnectionProblem(const QString &problem, const std::function<void()> &retry)
+{
+    m_connectionProblem = problem;
+    m_retryConnection = retry;
+    m_window->setConnectionProblem(m_connectionProblem, m_retryConnection);
 }
 
 // Windows must not offer or delete each other's copies of unsaved edits, so each locks a folder:
@@ -461,7 +526,7 @@ void Application::showWindow()
     m_window = std::make_unique<ui::MainWindow>(
         m_engine ? m_engine->services() : m_remote->services(), m_attached, m_localFolder,
         m_isSafeStart ? ui::MainWindow::Start::Safe : ui::MainWindow::Start::Normal);
-    m_window->setConnectionProblem(m_connectionProblem, m_retryLogin);
+    m_window->setConnectionProblem(m_connectionProblem, m_retryConnection);
     m_window->setFolderReader(ProjectFolder::readForImport);
     connect(
         m_window.get(), &ui::MainWindow::attachRequested, this,

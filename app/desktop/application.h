@@ -58,7 +58,9 @@ public:
     int run(const QStringList &files);
 
 private:
-    Result<void> attach(rpc::Dialer dialer, const QString &host, const QString &localFolder);
+    Result<void> attach(const rpc::Dialer &dialer, const QString &host, const QString &localFolder);
+    void attachAgain(const rpc::Dialer &dialer, const QString &host, const QString &localFolder);
+    void showConnectionProblem(const QString &problem, const std::function<void()> &retry = {});
     QString claimLocalFolder(const QString &first);
     void openAnother(const QString &chosen);
     Result<void> switchTo(const QString &folder, Isolation isolation);
@@ -74,7 +76,8 @@ private:
     std::unique_ptr<rpc::RemoteEngine> m_remote;
     std::optional<ui::AttachedEngine> m_attached; ///< Describes m_remote.
     QString m_connectionProblem;
-    std::function<void()> m_retryLogin; ///< Set while that problem is a refused login.
+    std::function<void()> m_retryConnection; ///< Set while that problem waits for the user.
+    std::optional<SecretKey> m_newRecoveryKey; ///< Set once m_remote's engine has been replaced.
     QString m_localFolder; ///< Where the window keeps copies of unsaved edits.
     std::optional<QLockFile> m_localFolderLock;
     bool m_hasOtherEdits = false; ///< Whether copies of unsaved edits remain in another folder.

@@ -4,6 +4,7 @@
 #include "tests/engine/services/folder_fixture.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
+#include "ui/common/widgets/link_button.h"
 #include "ui/common/widgets/message_bar.h"
 #include "ui/shell/main_window.h"
 
@@ -12,6 +13,7 @@
 #include <QFileDialog>
 #include <QLineEdit>
 #include <QMessageBox>
+#include <QProcess>
 #include <QScopeGuard>
 #include <QTimer>
 
@@ -79,6 +81,73 @@ private Q_SLOTS:
                  qPrintable(notices));
         QCOMPARE(QDir(workspace.path(u"data/windows/2/recovery"_s)).entryList(QDir::Files),
                  QStringList(u"a.xml"_s));
+    }
+
+    void savesTheEditsOfAnAttachedWindowAfterTheKeyWasRotated()
+    {
+        TestWorkspace workspace;
+        ui::test::Workspace::useSettings(workspace.path(u"settings"_s));
+        workspace.save(sampleChannel("a", "A"));
+        workspace.save(sampleChannel("b", "B"));
+        workspace.close();
+
+        const QString folder = workspace.path(u"data"_s);
+        QProcess server;
+        const auto serve = [&] {
+            server.start(QStringLiteral(MILLRACE_BINARY), {u"serve"_s, u"--data-dir"_s, folder});
+            QByteArray said;
+            QTRY_VERIFY_WITH_TIMEOUT((said += server.readAllStandardOutput()).contains("ready"),
+                                     pollTimeoutMs);
+        };
+        const auto stop = [&server] {
+            server.terminate();
+            QVERIFY(server.waitForFinished(pollTimeoutMs));
+        };
+        const auto window = [] {
+            ui::MainWindow *found = nullptr;
+            for (QWidget *widget : QApplication::topLevelWidgets())
+                found = found ? found : qobject_cast<ui::MainWindow *>(widget);
+            return found;
+        };
+        const auto edit = [&window](const QString &channel) {
+            const auto document = window()->documents().open(channel);
+            QVERIFY(
+                document->edit({}, [](PropertyTree &tree) { tree.set("description", "Mine"); }));
+            window()->writeRecoveryCopies();
+        };
+        const auto retryLink = [&window]() -> ui::LinkButton * {
+            for (auto *link : window()->findChildren<ui::LinkButton *>()) {
+                if (link->text() == u"Retry" && link->isVisible())
+                    return link;
+            }
+            return nullptr;
+        };
+
+        serve();
+        Application application;
+        QVERIFY(application.openWorkspace(folder));
+        edit(u"a"_s);
+        stop();
+        EngineOptions options;
+        options.dataDir = folder;
+        require(Engine::rotateKey(options));
+        edit(u"b"_s); // This copy has the old key, like those on another machine.
+        serve();
+
+        QTRY_VERIFY_WITH_TIMEOUT(retryLink(), pollTimeoutMs);
+        const QPointer<ui::MainWindow> first = window();
+        retryLink()->click();
+        QTRY_VERIFY_WITH_TIMEOUT(!first, pollTimeoutMs);
+        for (const QString &channel : {u"a"_s, u"b"_s}) {
+            const auto document = window()->documents().open(channel);
+            QSignalSpy saved(document.get(), &ui::ChannelDocument::saved);
+            document->save();
+            QVERIFY(saved.wait(pollTimeoutMs));
+        }
+        stop();
+        workspace.reopen();
+        QCOMPARE(workspace.channel(u"a"_s).description, u"Mine"_s);
+        QCOMPARE(workspace.channel(u"b"_s).description, u"Mine"_s);
     }
 
     void asksForAMissingKeyAndKeepsIt()

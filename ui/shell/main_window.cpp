@@ -6,6 +6,7 @@
 #include "ui/common/channel_commands/waiting_notice.h"
 #include "ui/common/core/command_registry.h"
 #include "ui/common/core/isolation.h"
+#include "ui/common/tabbed_page/admin_page.h"
 #include "ui/common/theme/fonts.h"
 #include "ui/common/theme/icons.h"
 #include "ui/common/widgets/cell_editing.h"
@@ -1014,10 +1015,18 @@ void MainWindow::currentTextChanged()
         m_rail->show();
 }
 
-void MainWindow::writeRecoveryCopies()
+bool MainWindow::writeRecoveryCopies()
 {
+    bool hasFailed = false;
+    const QObject scope;
+    const auto noteFailure = [&hasFailed] { hasFailed = true; };
+    connect(&m_documents, &ChannelDocuments::recoveryFailed, &scope, noteFailure);
+    connect(m_pageRecovery, &PageRecovery::failed, &scope, noteFailure);
     m_documents.writeRecoveryCopies();
     m_pageRecovery->writeCopies();
+
+    const auto keepsNoCopy = [](const Page *page) { return qobject_cast<const AdminPage *>(page); };
+    return !hasFailed && std::ranges::none_of(m_pages->modifiedPages(), keepsNoCopy);
 }
 
 void MainWindow::chooseWorkspace()
@@ -1048,7 +1057,7 @@ void MainWindow::setConnectionProblem(const QString &problem, const std::functio
     }
     writeRecoveryCopies(); // Saving is not possible for now.
     const QString state = retry
-        ? tr("The login was refused. What you see may be out of date; unsaved edits are kept.")
+        ? tr("What you see may be out of date; unsaved edits are kept.")
         : tr("Trying again. What you see may be out of date; unsaved edits are kept.");
     const QString text = state + u'\n' + problem;
     if (m_connection->hasMessage() && m_connection->accessibleDescription() == text)
@@ -1118,8 +1127,11 @@ void MainWindow::confirmShutdown(const QString &actionText, const std::function<
             writeRecoveryCopies();
             then();
         };
-        m_question->ask(tr("The edits cannot be saved now."),
-                        tr("They come back when you attach to this engine again."),
+        const QString outlook = writeRecoveryCopies()
+            ? tr("They come back when you attach to this engine again.")
+            : tr("Some of them will be lost. The others come back when you attach to this engine "
+                 "again.");
+        m_question->ask(tr("The edits cannot be saved now."), outlook,
                         {{tr("Keep the edits and %1").arg(actionText), keep}});
         m_question->focusCloseButton();
         return;

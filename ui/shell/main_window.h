@@ -81,10 +81,11 @@ public:
     void setFolderReader(FolderReader reader);
     /// Carries out what another window has passed to isolatedWorkspaceRequested().
     void continueImport(const PendingImport &import);
-    /// Copies all unsaved edits now, so that the next start brings them back.
-    void writeRecoveryCopies();
+    /// Copies the unsaved edits now, so that the next start brings them back. Returns false if that
+    /// has failed, or if a page has edits that it cannot copy.
+    bool writeRecoveryCopies();
     /// Shows why the attached engine can't be reached. An empty text says that it can. With
-    /// `retry`, says that nothing is tried until the user asks for it.
+    /// `retry`, the user must ask for the next attempt.
     void setConnectionProblem(const QString &problem, const std::function<void()> &retry = {});
 
 Q_SIGNALS:

@@ -86,6 +86,7 @@ struct RemoteEngine::Parts
 
     // Only the connection's thread writes these.
     std::optional<EngineServices> services;
+    std::optional<SecretKey> otherKey; // Of the engine that the last attempt has refused.
     StateUpdate firstUpdate;
     std::set<QByteArray> interned;
 };
@@ -109,10 +110,11 @@ RemoteEngine::RemoteEngine(Dialer dialer, std::chrono::milliseconds retryInterva
         ASSIGN_OR_RETURN(const SecretKey key, SecretKey::fromText(info.recoveryKey));
         if (!d->services)
             d->services.emplace(d->proxies.all(info.dataDir, key, info.isolation));
-        else if (key.id() != d->services->recoveryKey.id()
-                 || info.isolation != d->services->isolation)
+        if (key.id() != d->services->recoveryKey.id() || info.isolation != d->services->isolation) {
+            d->otherKey = key;
             return Error{ErrorCode::Invalid,
                          u"The engine now runs another workspace, or its key was rotated"_s};
+        }
         return d->cache.apply(std::exchange(d->firstUpdate, {}));
     };
     events.opened = [this, post] {
@@ -126,8 +128,10 @@ RemoteEngine::RemoteEngine(Dialer dialer, std::chrono::milliseconds retryInterva
     events.closed = [this, post](const Error &error, Connection::Retry retry) {
         if (!d->attached.future().isFinished())
             d->attached(error);
-        post([this, error, retry] {
-            if (retry == Connection::Retry::Automatic)
+        post([this, error, retry, otherKey = std::exchange(d->otherKey, {})] {
+            if (otherKey)
+                Q_EMIT replaced(*otherKey);
+            else if (retry == Connection::Retry::Automatic)
                 Q_EMIT disconnected(error.message);
             else
                 Q_EMIT loginRefused(error.message);

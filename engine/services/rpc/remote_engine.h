@@ -45,6 +45,9 @@ Q_SIGNALS:
     void disconnected(const QString &reason);
     /// Emitted instead of disconnected() if ssh could not log in. Nothing is tried until retry().
     void loginRefused(const QString &reason);
+    /// Emitted instead of disconnected() if the engine is back with another key or isolation. Only
+    /// a new RemoteEngine can attach to it, because users of services() keep those.
+    void replaced(const millrace::SecretKey &recoveryKey);
     /// Emitted when a session has been opened, including the first.
     void connected();
 
