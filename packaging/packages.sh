@@ -24,8 +24,9 @@ map_packages=(graphviz)
 # For the short test run. None of these is a service.
 test_packages=(openssl git libh2-java libjackson2-databind-java libpdfbox2-java libhttpmime-java
     "${pdf_packages[@]}" "${map_packages[@]}")
-# pip compiles python-qpid-proton, which silently leaves out TLS if it does not find OpenSSL.
-proton_packages=(gcc libc6-dev libssl-dev pkg-config)
+# pip compiles python-qpid-proton, which silently leaves out TLS if it does not find OpenSSL. If it
+# finds Cyrus SASL, as on Debian 13, it cannot log in without that library's modules.
+proton_packages=(gcc libc6-dev libssl-dev pkg-config libsasl2-modules)
 # For the other tests: servers and clients to test against, the formatters and the linters. The tests
 # start their own servers, and do not use Debian's default PostgreSQL cluster. See also python.sh.
 full_suite_packages=(dcmtk iproute2 mount strace postgresql odbc-postgresql curl openssh-client putty-tools
