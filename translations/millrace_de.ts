@@ -23105,7 +23105,7 @@ XML: //id/@extension</translation>
     <name>millrace::ui::RowsInput</name>
     <message>
         <source>Regular expression</source>
-        <translation>Regulärer Ausdruck</translation>
+        <translation>Reg. Ausdruck</translation>
     </message>
     <message>
         <source>Replace with</source>
