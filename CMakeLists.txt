@@ -3,7 +3,7 @@ cmake_minimum_required(VERSION 4.4)
 project(millrace VERSION 2.0.0 LANGUAGES C CXX
     DESCRIPTION "A workbench that builds, runs and debugs healthcare message channels")
 # "dev" until this version is released, and empty in the commit of the release.
-set(MILLRACE_PRERELEASE "dev")
+set(MILLRACE_PRERELEASE "")
 
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16)
     message(FATAL_ERROR "Millrace needs GCC 16 or later, and this is ${CMAKE_CXX_COMPILER_VERSION}")

@@ -24,6 +24,7 @@
     <binary>millrace</binary>
   </provides>
   <releases>
+    <release version="2.0.0" date="2027-01-09"/>
     <release version="1.6.0" date="2027-01-05"/>
     <release version="1.5.0" date="2027-01-04"/>
     <release version="1.4.0" date="2027-01-03"/>
