@@ -516,7 +516,7 @@ int MessageTableView::preferredWidth(int column) const
         return std::min(widthInView(column), std::max(title, text(QString(20, u'0'))));
     case Column::Field:
         if (m_messages->fieldAt(column) == patientField)
-            return std::clamp(widthInView(column), text(u"Sampleson, Robin · 00012345"_s),
+            return std::clamp(widthInView(column), text(u"Sampleson, Robin · 000123"_s),
                               text(QString(48, u'0')));
         return std::max(std::min(title + scaled(18, this), scaled(320, this)),
                         text(u"00000000000000+0000"_s));
