@@ -28,6 +28,7 @@ BASE = "86434bb72"
 SKIPPED = 77
 PYTHON = "build/python/bin/python"
 ESLINT = "build/eslint/node_modules/.bin/eslint"
+TIDY = os.environ.get("CLANG_TIDY", "clang-tidy-22")
 
 Command = list[str]
 
@@ -79,7 +80,8 @@ def compiled_sources(build: pathlib.Path) -> dict[str, Unit]:
         )
         sources = [entry["file"]]
         if "/Unity/" in entry["file"]:
-            sources = re.findall(r'^#include "(.+)"', pathlib.Path(sources[0]).read_text(), re.M)
+            names = re.findall(r'^#include "(.+)"', pathlib.Path(sources[0]).read_text(), re.M)
+            sources = [str(ROOT / name) for name in names]
         units.update(dict.fromkeys(sources, unit))
     return units
 
@@ -94,6 +96,27 @@ def unit_for(path: str, units: dict[str, Unit]) -> Unit:
     return units.get(own) or units[max(units, key=nearness)]
 
 
+def precompile_headers(unit: Unit, scratch: pathlib.Path) -> pathlib.Path:
+    """Parses the standard library and Qt Core once, which halves the time of each unit."""
+    output = scratch / "precompiled.pch"
+    folder, name = os.path.split(TIDY)
+    compiler = os.path.join(folder, name.replace("-tidy", ""))
+    subprocess.run(
+        [
+            compiler,
+            f"--gcc-install-dir={gcc_folder()}",
+            *unit.flags,
+            "-fpch-instantiate-templates",
+            "-xc++-header",
+            ROOT / "packaging/cmake/precompiled.h",
+            "-o",
+            output,
+        ],
+        check=True,
+    )
+    return output
+
+
 def tidy_commands(names: list[str], build: pathlib.Path, scratch: pathlib.Path) -> list[Command]:
     """Checks the new files of a unit together, because most of the time goes into Qt's headers."""
     if not names:
@@ -104,13 +127,15 @@ def tidy_commands(names: list[str], build: pathlib.Path, scratch: pathlib.Path) 
     for name in sorted(names, key=lambda each: each.endswith(".cpp")):
         groups.setdefault(unit_for(str(ROOT / name), units), []).append(name)
 
+    # All other modules have at least the macros and the include folders of this one.
+    headers = precompile_headers(unit_for(str(ROOT / "engine/base/result.h"), units), scratch)
     commands = []
     for number, (unit, members) in enumerate(groups.items()):
         source = scratch / f"unit{number}.cpp"
         source.write_text("".join(f'#include "{ROOT / name}"\n' for name in members))
         commands.append(
             [
-                os.environ.get("CLANG_TIDY", "clang-tidy-22"),
+                TIDY,
                 "--quiet",
                 f"--config-file={ROOT / '.clang-tidy'}",
                 f"--header-filter=/({'|'.join(map(re.escape, members))})$",
@@ -118,6 +143,8 @@ def tidy_commands(names: list[str], build: pathlib.Path, scratch: pathlib.Path) 
                 "--",
                 f"--gcc-install-dir={gcc_folder()}",
                 *unit.flags,
+                "-include-pch",
+                str(headers),
             ]
         )
     return commands

@@ -30,7 +30,7 @@ proton_packages=(gcc libc6-dev libssl-dev pkg-config libsasl2-modules)
 # For the other tests: servers and clients to test against, the formatters and the linters. The tests
 # start their own servers, and do not use Debian's default PostgreSQL cluster. See also python.sh.
 full_suite_packages=(dcmtk iproute2 mount strace postgresql odbc-postgresql curl openssh-client putty-tools
-    tinyproxy-bin apache2-bin poppler-utils unrtf clang-format-22 clang-tidy-22 shellcheck
+    tinyproxy-bin apache2-bin poppler-utils unrtf clang-22 clang-format-22 clang-tidy-22 shellcheck
     "${proton_packages[@]}")
 # What the archive contains besides the libraries that the programs link, and the tools that make it.
 archive_packages=("${ui_packages[@]}" fonts-dejavu-core g++ libqt6sql6-psql libqt6sql6-sqlite librhino-java

@@ -7,9 +7,8 @@ include(schedule.cmake)
 set_target_properties(Qt6::Test PROPERTIES INTERFACE_COMPILE_DEFINITIONS QT_TESTLIB_LIB)
 
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY "${CMAKE_CURRENT_BINARY_DIR}")
-add_compile_definitions(
-    MILLRACE_SOURCE_DIR="${PROJECT_SOURCE_DIR}"
-    MILLRACE_TEST_DATA="${CMAKE_CURRENT_SOURCE_DIR}")
+# A program looks for this helper in its own folder.
+file(CREATE_LINK ../app/millrace-render "${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/millrace-render" SYMBOLIC)
 
 if(MILLRACE_FUZZ)
     add_subdirectory(fuzz)

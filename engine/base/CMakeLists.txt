@@ -33,5 +33,3 @@ millrace_add_module(millrace_base
         thread_name.cpp
         worker_pool.cpp
 )
-target_compile_definitions(millrace_base PRIVATE
-    MILLRACE_BUILT_RENDERER="${PROJECT_BINARY_DIR}/app/millrace-render")

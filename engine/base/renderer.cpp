@@ -83,14 +83,8 @@ Result<QByteArray> findRenderProgram()
 {
     const QString path = QFileInfo(QFile::symLinkTarget(u"/proc/self/exe"_s)).path()
         + u"/millrace-render"_s;
-    QStringList candidates{path};
-    // Where Millrace is installed, the path of its build folder may belong to any user.
-    if (!path.startsWith(u"/usr/") && !path.startsWith(u"/opt/"))
-        candidates.append(QStringLiteral(MILLRACE_BUILT_RENDERER));
-    for (const QString &candidate : candidates) {
-        if (QFileInfo(candidate).isExecutable())
-            return QFile::encodeName(candidate);
-    }
+    if (QFileInfo(path).isExecutable())
+        return QFile::encodeName(path);
     return Error{ErrorCode::NotFound,
                  u"the program %1 is missing; install the package millrace"_s.arg(path)};
 }

@@ -24,8 +24,11 @@ find_program(MILLRACE_CCACHE ccache)
 if(MILLRACE_CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
     # Precompiled headers need the sloppiness. Depend mode saves a preprocessor run on every miss.
     set(CMAKE_CXX_COMPILER_LAUNCHER
-        env CCACHE_SLOPPINESS=pch_defines,time_macros CCACHE_DEPEND=1 "${MILLRACE_CCACHE}")
+        env CCACHE_SLOPPINESS=pch_defines,time_macros CCACHE_DEPEND=1
+            "CCACHE_BASEDIR=${PROJECT_SOURCE_DIR}" "${MILLRACE_CCACHE}")
 endif()
+# All checkouts share the cache, as long as no source or macro has the path of its checkout.
+set(CMAKE_UNITY_BUILD_RELOCATABLE ON)
 # Without this, a precompiled header from the cache would be rejected for the age of its inputs.
 add_compile_options("$<$<COMPILE_LANG_AND_ID:CXX,Clang>:SHELL:-Xclang -fno-pch-timestamp>")
 find_program(MILLRACE_MOLD mold)
@@ -66,8 +69,7 @@ function(millrace_use_precompiled_header name)
     foreach(target ${header} ${header}_cold)
         add_library(${target} OBJECT EXCLUDE_FROM_ALL "${CMAKE_CURRENT_BINARY_DIR}/${header}.cpp")
         target_link_libraries(${target} PRIVATE ${ARG_DEPENDS})
-        target_precompile_headers(${target} PRIVATE
-            "${PROJECT_SOURCE_DIR}/packaging/cmake/precompiled.h" ${ARG_HEADERS})
+        target_precompile_headers(${target} PRIVATE <packaging/cmake/precompiled.h> ${ARG_HEADERS})
     endforeach()
     target_compile_options(${header}_cold PRIVATE ${MILLRACE_COLD_FLAGS})
 endfunction()

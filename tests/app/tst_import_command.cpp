@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests `millrace import` as a process, with and without a running engine.
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 #include "tests/support/wait.h"
 
@@ -28,7 +29,7 @@ private:
     Ended run(const QStringList &arguments) const
     {
         QProcess process;
-        process.start(QStringLiteral(MILLRACE_BINARY),
+        process.start(buildPath("app/millrace"),
                       arguments
                           + QStringList{QStringLiteral("--data-dir"),
                                         m_folder.filePath(QStringLiteral("data"))});
@@ -59,7 +60,7 @@ void TestImportCommand::aKnownChannelIsReplacedOnlyIfAsked()
 {
     QFETCH(bool, isServed);
     QDir(m_folder.filePath(QStringLiteral("data"))).removeRecursively();
-    QFile original(QStringLiteral(MILLRACE_TEST_DATA "/cases/raw_raw/channel.xml"));
+    QFile original(sourcePath("tests/cases/raw_raw/channel.xml"));
     QVERIFY(original.open(QIODevice::ReadOnly));
     const QByteArray xml = original.readAll();
     const QString first = write(QStringLiteral("first.xml"), xml);
@@ -73,7 +74,7 @@ void TestImportCommand::aKnownChannelIsReplacedOnlyIfAsked()
 
     QProcess server;
     if (isServed) {
-        server.start(QStringLiteral(MILLRACE_BINARY),
+        server.start(buildPath("app/millrace"),
                      {QStringLiteral("serve"), QStringLiteral("--data-dir"),
                       m_folder.filePath(QStringLiteral("data"))});
         QByteArray said;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests `millrace test` and `millrace check-history` as processes, beside a running engine.
 #include "tests/engine/testing/lab_workspace.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 
 #include <QProcess>
@@ -22,7 +23,7 @@ class TestCommandTest : public QObject
     {
         QProcess process;
         process.setProcessChannelMode(QProcess::MergedChannels);
-        process.start(QStringLiteral(MILLRACE_BINARY),
+        process.start(buildPath("app/millrace"),
                       arguments + QStringList{u"--data-dir"_s, m_lab->path("data")});
         const bool hasEnded = process.waitForFinished(60000);
         m_output = process.readAll();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Checks that comments and documents cite only files that are in the repository.
 
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 
 #include <QDir>
@@ -16,7 +17,7 @@ QStringList brokenCitations(const QString &path, const QString &text)
     static const QRegularExpression citation(
         "(?<![\\w/.:*}>-])(?:(?<!\")[\\w./]*\\w\\.md|(?:app|engine|packaging|tests|ui)/[\\w/]+"
         "\\.(?:h|cpp|js|py|sh|cmake)|\\.\\./shared|seed 00\\d|decision O\\d+)\\b");
-    const QDir top(MILLRACE_SOURCE_DIR);
+    const QDir top(millrace::test::sourcePath());
     // The links in the table of warnings end up on a page of the documentation.
     const QDir folder = path.startsWith("engine/model/diagnostics/")
         ? QDir(top.filePath("docs/reference"))
@@ -52,7 +53,7 @@ void CitationsTest::reportsMissingFiles()
 
 void CitationsTest::repositoryIsSelfContained()
 {
-    const QDir top(MILLRACE_SOURCE_DIR);
+    const QDir top(millrace::test::sourcePath());
     const QStringList kinds = {"*.h", "*.cpp", "*.js", "*.py", "*.sh", "*.md", "*.cmake", "*.txt"};
     QStringList paths = top.entryList(kinds, QDir::Files);
     for (const char *folder :

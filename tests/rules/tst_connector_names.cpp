@@ -4,6 +4,7 @@
 
 #include "engine/connectors/builtin_connectors.h"
 #include "tests/rules/include_rules.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 
 #include <QDirIterator>
@@ -55,7 +56,7 @@ private Q_SLOTS:
     {
         QStringList found;
         int count = 0;
-        QDirIterator files(MILLRACE_SOURCE_DIR "/ui", {"*.h", "*.cpp"}, QDir::Files,
+        QDirIterator files(test::sourcePath("ui"), {"*.h", "*.cpp"}, QDir::Files,
                            QDirIterator::Subdirectories);
         for (; files.hasNext(); ++count) {
             QFile file(files.next());

@@ -3,6 +3,7 @@
 
 #include "tests/rules/include_rules.h"
 #include "tests/rules/type_rules.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 
 #include <QDir>
@@ -75,7 +76,7 @@ private Q_SLOTS:
 
 void IncludesTest::sourcesKeepTheRule()
 {
-    const std::vector<SourceFile> files = readTree(MILLRACE_SOURCE_DIR);
+    const std::vector<SourceFile> files = readTree(millrace::test::sourcePath());
     QVERIFY2(files.size() > 30, "the sources were not found");
     const QStringList found = breaches(files, installedQtModule);
     QVERIFY2(found.isEmpty(), qPrintable('\n' + found.join('\n')));
@@ -83,7 +84,7 @@ void IncludesTest::sourcesKeepTheRule()
 
 void IncludesTest::typesAreDefinedOnce()
 {
-    const QStringList found = duplicateTypes(readTree(MILLRACE_SOURCE_DIR));
+    const QStringList found = duplicateTypes(readTree(millrace::test::sourcePath()));
     QVERIFY2(found.isEmpty(), qPrintable('\n' + found.join('\n')));
 }
 

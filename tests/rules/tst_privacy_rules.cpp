@@ -2,6 +2,7 @@
 // Code that handles messages may log only fixed text, known identifiers and classified fields.
 
 #include "tests/rules/include_rules.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 
 #include <QDirIterator>
@@ -47,8 +48,8 @@ private Q_SLOTS:
     {
         QStringList found;
         for (const char *name : {"channel", "connectors", "datatype", "net", "script", "text"}) {
-            QDirIterator files(QString(MILLRACE_SOURCE_DIR "/engine/") + name, {"*.h", "*.cpp"},
-                               QDir::Files, QDirIterator::Subdirectories);
+            QDirIterator files(test::sourcePath("engine/") + name, {"*.h", "*.cpp"}, QDir::Files,
+                               QDirIterator::Subdirectories);
             while (files.hasNext()) {
                 QFile file(files.next());
                 QVERIFY(file.open(QIODevice::ReadOnly));

@@ -2,6 +2,7 @@
 // Checks the parts of DECISIONS.md and ARCHITECTURE.md that go out of date as the project grows.
 
 #include "tests/rules/include_rules.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 
 #include <QFile>
@@ -12,7 +13,7 @@ namespace tst_root_documents {
 
 QString readDocument(const QString &name)
 {
-    QFile file(MILLRACE_SOURCE_DIR "/" + name);
+    QFile file(millrace::test::sourcePath() + u'/' + name);
     return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
 }
 

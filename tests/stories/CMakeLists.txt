@@ -22,7 +22,6 @@ millrace_add_module_tests(stories_tests
         monkey.cpp
         simulated_user.cpp
 )
-target_compile_definitions(stories_tests PRIVATE MILLRACE_MLLP_LOAD="$<TARGET_FILE:mllp_load>")
 # QDateTime::currentMSecsSinceEpoch(); see tst_thirty_hours.cpp.
 target_link_options(stories_tests PRIVATE "LINKER:--wrap=_ZN9QDateTime22currentMSecsSinceEpochEv")
 add_dependencies(stories_tests mllp_load)

@@ -3,6 +3,7 @@
 
 #include "engine/base/check.h"
 #include "engine/base/literals.h"
+#include "tests/support/paths.h"
 
 #include <QFile>
 #include <QRegularExpression>
@@ -13,7 +14,7 @@ namespace millrace::ui::test {
 /// the folder docs.
 inline QStringList codeIn(const QString &document, const QString &heading)
 {
-    QFile file(QStringLiteral(MILLRACE_TEST_DATA "/../docs/") + document);
+    QFile file(millrace::test::sourcePath("docs/") + document);
     MILLRACE_CHECK(file.open(QIODevice::ReadOnly));
     const QString section =
         QString::fromUtf8(file.readAll()).section(u"# "_s + heading, 1).section(u"\n##"_s, 0, 0);

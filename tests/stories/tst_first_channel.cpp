@@ -5,6 +5,7 @@
 #include "tests/stories/simulated_user.h"
 #include "tests/support/idle.h"
 #include "tests/support/mllp_peer.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/common/channel_commands/channel_template.h"
@@ -83,7 +84,7 @@ void tst_FirstChannel::importWithTheDialog(const QString &fileName)
 void tst_FirstChannel::sendAHundred(int port)
 {
     QProcess sender;
-    sender.start(QStringLiteral(MILLRACE_MLLP_LOAD),
+    sender.start(buildPath("tests/mllp_load"),
                  {u"127.0.0.1"_s, QString::number(port), u"100"_s, u"1"_s});
     QTRY_VERIFY_WITH_TIMEOUT(sender.state() == QProcess::NotRunning, pollTimeoutMs);
     const QJsonObject outcome = QJsonDocument::fromJson(sender.readAllStandardOutput()).object();

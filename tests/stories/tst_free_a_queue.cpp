@@ -5,6 +5,7 @@
 #include "tests/support/http_peer.h"
 #include "tests/support/idle.h"
 #include "tests/support/need.h"
+#include "tests/support/paths.h"
 #include "tests/support/relay_channel.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
@@ -48,7 +49,7 @@ QByteArrayList admissions(int first, int last)
 
 ChannelConfig queuedChannel(const QByteArray &url)
 {
-    QFile file(QStringLiteral(MILLRACE_TEST_DATA "/cases/http_sender_requests/channel.xml"));
+    QFile file(sourcePath("tests/cases/http_sender_requests/channel.xml"));
     if (!file.open(QIODevice::ReadOnly))
         qFatal("%s", qPrintable(file.errorString()));
     PropertyTree sender = *need(authoring::readElement(file.readAll()))

@@ -8,6 +8,7 @@
 #include "engine/base/literals.h"
 #include "tests/stories/monkey.h"
 #include "tests/support/nightly.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 #include "tests/support/wait.h"
 #include "ui/common/channel_commands/channel_template.h"
@@ -50,7 +51,7 @@ void tst_Monkey::initTestCase()
 
 QByteArray channelOfCase(const char *name)
 {
-    QFile file(QStringLiteral(MILLRACE_TEST_DATA "/cases/%1/channel.xml").arg(QLatin1String(name)));
+    QFile file(sourcePath("tests/cases/%1/channel.xml").arg(QLatin1String(name)));
     const bool isOpen = file.open(QIODevice::ReadOnly);
     MILLRACE_CHECK(isOpen);
     return isOpen ? file.readAll() : QByteArray();

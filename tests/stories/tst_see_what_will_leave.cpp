@@ -5,6 +5,7 @@
 #include "tests/support/http_peer.h"
 #include "tests/support/idle.h"
 #include "tests/support/need.h"
+#include "tests/support/paths.h"
 #include "tests/support/relay_channel.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
@@ -41,7 +42,7 @@ QByteArray result(int number, const QByteArray &units = "mmol")
 
 PropertyTree exampleChannel(const QString &name)
 {
-    QFile file(QStringLiteral(MILLRACE_TEST_DATA "/cases/%1/channel.xml").arg(name));
+    QFile file(sourcePath("tests/cases/%1/channel.xml").arg(name));
     if (!file.open(QIODevice::ReadOnly))
         qFatal("%s", qPrintable(file.errorString()));
     return need(authoring::readElement(file.readAll()));

@@ -5,6 +5,7 @@
 #include "engine/authoring/documents.h"
 #include "engine/channel_xml/xml_tree.h"
 #include "tests/support/need.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/layout_flaws.h"
 #include "tests/ui/screens.h"
@@ -38,7 +39,7 @@ public:
     explicit FakeServer(
         const QByteArray &script = "var text = msg;\nif (text == 'bad') throw 'no ward';")
     {
-        QFile golden(QStringLiteral(MILLRACE_SOURCE_DIR "/tests/cases/raw_raw/channel.xml"));
+        QFile golden(sourcePath("tests/cases/raw_raw/channel.xml"));
         QVERIFY(golden.open(QIODevice::ReadOnly) && m_file.open());
         PropertyTree channel = need(readXml(golden.readAll()));
         channel.find("sourceConnector/transformer/elements")
@@ -48,8 +49,7 @@ public:
         m_file.flush();
         id = channel.trimmed("id");
         m_process.start(u"python3"_s,
-                        {u"-B"_s, QStringLiteral(MILLRACE_SOURCE_DIR "/tests/support/fake_oie.py"),
-                         m_file.fileName()});
+                        {u"-B"_s, sourcePath("tests/support/fake_oie.py"), m_file.fileName()});
         while (!m_process.canReadLine() && m_process.waitForReadyRead(-1)) {
         }
         url = u"http://127.0.0.1:"_s + QString::fromLatin1(m_process.readLine().trimmed());

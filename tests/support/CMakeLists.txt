@@ -11,12 +11,15 @@ millrace_add_module(millrace_test_support COLD
         http_peer.cpp
         idle.cpp
         mllp_peer.cpp
+        paths.cpp
         pipeline_harness.cpp
         postgres_server.cpp
         power_loss_vfs.cpp
         store_filler.cpp
 )
 set_target_properties(millrace_test_support PROPERTIES UNITY_BUILD OFF)
+set_property(SOURCE paths.cpp PROPERTY COMPILE_DEFINITIONS
+    MILLRACE_SOURCE_DIR="${PROJECT_SOURCE_DIR}" MILLRACE_BUILD_DIR="${PROJECT_BINARY_DIR}")
 
 # Separate, because tools and benchmarks have their own main().
 millrace_add_module(millrace_test_main COLD DEPENDS Qt6::Test SOURCES test_main.cpp)

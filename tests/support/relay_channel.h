@@ -3,6 +3,7 @@
 
 #include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
+#include "tests/support/paths.h"
 
 #include <QFile>
 
@@ -24,7 +25,7 @@ struct RelayChannel
     /// Returns the channel. Aborts if the template cannot be read.
     ChannelConfig config() const
     {
-        QFile file(QStringLiteral(MILLRACE_TEST_DATA "/cases/raw_raw/channel.xml"));
+        QFile file(sourcePath("tests/cases/raw_raw/channel.xml"));
         if (!file.open(QIODevice::ReadOnly))
             qFatal("%s", qPrintable(file.errorString()));
         PropertyTree document = authoring::readElement(file.readAll()).value();

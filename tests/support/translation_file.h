@@ -4,6 +4,8 @@
 /// \file
 /// Reads Qt Linguist .ts files.
 
+#include "tests/support/paths.h"
+
 #include <QFile>
 #include <QProcess>
 #include <QString>
@@ -62,7 +64,7 @@ inline const std::vector<Translation> &updatedGerman()
 {
     static const std::vector<Translation> all = [] {
         const QTemporaryDir folder;
-        if (QProcess::execute(QStringLiteral(MILLRACE_SOURCE_DIR "/packaging/translations.sh"),
+        if (QProcess::execute(millrace::test::sourcePath("packaging/translations.sh"),
                               {QStringLiteral("--copy"), folder.path()})
             != 0)
             qFatal("packaging/translations.sh has failed");

@@ -5,6 +5,7 @@
 /// A sample channel and messages for Message Browser tests.
 
 #include "tests/support/free_port.h"
+#include "tests/support/paths.h"
 
 #include <QByteArray>
 #include <QFile>
@@ -16,7 +17,7 @@ namespace millrace::ui::test {
 /// the file is missing.
 inline QByteArray adtChannel(const QString &out)
 {
-    QFile file(QStringLiteral(MILLRACE_TEST_DATA "/cases/adt_mllp_basic/channel.xml"));
+    QFile file(millrace::test::sourcePath("tests/cases/adt_mllp_basic/channel.xml"));
     if (!file.open(QIODevice::ReadOnly))
         qFatal("no channel file");
     QByteArray xml = file.readAll();

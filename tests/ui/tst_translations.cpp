@@ -4,6 +4,7 @@
 #include "engine/authoring/connector_types.h"
 #include "engine/authoring/data_types.h"
 #include "engine/base/literals.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 #include "tests/support/translation_file.h"
 #include "tests/ui/workspace_fixture.h"
@@ -20,7 +21,7 @@ namespace {
 
 QString sourceFile(const QString &path)
 {
-    return QStringLiteral(MILLRACE_SOURCE_DIR "/") + path;
+    return millrace::test::sourcePath() + u'/' + path;
 }
 
 // Returns all matches, sorted because word order differs between languages.

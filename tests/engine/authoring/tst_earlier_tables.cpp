@@ -6,6 +6,7 @@
 #include "engine/authoring/documents.h"
 #include "engine/authoring/mapping/table_problems.h"
 #include "tests/engine/authoring/table_fixture.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 
 #include <QCryptographicHash>
@@ -102,9 +103,8 @@ class TestEarlierTables : public QObject, TableFixture
 private Q_SLOTS:
     void updatedTablesGiveTheSameOutput()
     {
-        QFile file(qEnvironmentVariable(
-            "MILLRACE_EARLIER_TABLES",
-            QString::fromUtf8(MILLRACE_TEST_DATA "/engine/authoring/tables_of_1_6.jsonl")));
+        QFile file(qEnvironmentVariable("MILLRACE_EARLIER_TABLES",
+                                        sourcePath("tests/engine/authoring/tables_of_1_6.jsonl")));
         QVERIFY(file.open(QIODevice::ReadOnly) && !file.atEnd());
         int failures = 0;
         while (!file.atEnd()) {
@@ -179,7 +179,7 @@ private Q_SLOTS:
 
     void runsEarlierStepsBesideNewRows()
     {
-        QFile file(QString::fromUtf8(MILLRACE_TEST_DATA "/engine/authoring/table_of_1_1.xml"));
+        QFile file(sourcePath("tests/engine/authoring/table_of_1_1.xml"));
         QVERIFY(file.open(QIODevice::ReadOnly));
         transformer = need(authoring::readElement(file.readAll()));
         const QString input = header + u"OBR|7\rOBX|||||5.90|a^b~c\r"_s;

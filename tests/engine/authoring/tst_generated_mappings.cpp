@@ -18,6 +18,7 @@
 #include "tests/engine/authoring/in_place_mapping.h"
 #include "tests/engine/authoring/reshaped_mapping.h"
 #include "tests/engine/authoring/table_fixture.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 
 #include <QDir>
@@ -399,7 +400,7 @@ void writeChannel(const QString &kind, int seed, const PropertyTree &mapping,
             || file.write(content) < 0)
             qFatal("Cannot write %s", qPrintable(file.fileName()));
     };
-    QFile file(QString::fromUtf8(MILLRACE_TEST_DATA "/cases/json_no_steps/channel.xml"));
+    QFile file(sourcePath("tests/cases/json_no_steps/channel.xml"));
     QVERIFY(file.open(QIODevice::ReadOnly));
     PropertyTree channel = need(authoring::readElement(file.readAll()));
     channel.set("id", u"00000000-0000-4000-8000-%1"_s.arg(seed, 12, 10, QChar(u'0')).toUtf8());

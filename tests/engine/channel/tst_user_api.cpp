@@ -3,6 +3,7 @@
 #include "engine/channel/scripts/script_data_types.h"
 #include "engine/channel/spi/template_text.h"
 #include "tests/engine/script/script_fixture.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 
 namespace tst_user_api {
@@ -48,7 +49,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("script");
         QTest::addColumn<QString>("result");
-        QFile file(QStringLiteral(MILLRACE_TEST_DATA "/engine/channel/data/user_api.jsonl"));
+        QFile file(test::sourcePath("tests/engine/channel/data/user_api.jsonl"));
         QVERIFY(file.open(QIODevice::ReadOnly));
         for (int line = 1; !file.atEnd(); ++line) {
             const QJsonDocument row = QJsonDocument::fromJson(file.readLine());

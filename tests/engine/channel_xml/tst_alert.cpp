@@ -4,6 +4,7 @@
 #include "engine/channel_xml/channel_reader.h"
 #include "engine/channel_xml/workspace_parts.h"
 #include "engine/channel_xml/xml_tree.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 
 #include <QtTest>
@@ -325,7 +326,7 @@ private Q_SLOTS:
 
     void appliesBackupDependenciesToChannels()
     {
-        QFile file(QStringLiteral(MILLRACE_TEST_DATA "/cases/raw_raw/channel.xml"));
+        QFile file(test::sourcePath("tests/cases/raw_raw/channel.xml"));
         QVERIFY(file.open(QIODevice::ReadOnly));
         const auto alone = readChannels(file.readAll());
         QVERIFY(alone);

@@ -3,6 +3,7 @@
 #include "engine/channel_xml/channel_reader.h"
 #include "engine/channel_xml/channel_writer.h"
 #include "engine/channel_xml/xml_tree.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 
 #include <QFile>
@@ -19,8 +20,7 @@ namespace {
 
 QByteArray testFile(const char *name)
 {
-    QFile file(QStringLiteral(MILLRACE_TEST_DATA "/engine/channel_xml/data/")
-               + QLatin1String(name));
+    QFile file(test::sourcePath("tests/engine/channel_xml/data/") + QLatin1String(name));
     return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
 }
 

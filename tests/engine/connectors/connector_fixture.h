@@ -7,6 +7,7 @@
 #include "engine/base/literals.h"
 #include "engine/channel/spi/connector_registry.h"
 #include "tests/support/fake_channel.h"
+#include "tests/support/paths.h"
 
 #include <QDeadlineTimer>
 #include <QFile>
@@ -41,7 +42,7 @@ inline PropertyTree readElement(QXmlStreamReader &xml)
 /// missing.
 inline PropertyTree defaultProperties(const QString &className)
 {
-    QFile file(QStringLiteral(MILLRACE_TEST_DATA "/engine/connectors/data/%1.xml").arg(className));
+    QFile file(sourcePath("tests/engine/connectors/data/%1.xml").arg(className));
     if (!file.open(QIODevice::ReadOnly))
         qFatal("no %s", qPrintable(file.fileName()));
     QXmlStreamReader xml(&file);

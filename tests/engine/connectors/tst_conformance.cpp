@@ -11,6 +11,7 @@
 #include "tests/engine/connectors/faulty_peer.h"
 #include "tests/engine/connectors/hostile_clients.h"
 #include "tests/support/mllp_peer.h"
+#include "tests/support/paths.h"
 #include "tests/support/pipeline_harness.h"
 #include "tests/support/test_main.h"
 
@@ -27,7 +28,7 @@ struct Participant
 {
     explicit Participant(const QString &transportName)
     {
-        QFile file(QStringLiteral(MILLRACE_TEST_DATA "/engine/connectors/conformance/")
+        QFile file(sourcePath("tests/engine/connectors/conformance/")
                    + transportName.toLower().replace(u' ', u'_') + u".json"_s);
         if (!file.open(QIODevice::ReadOnly))
             return;

@@ -13,6 +13,7 @@
 #include "engine/datatype/data_type.h"
 #include "engine/datatype/hl7v2/acknowledgement.h"
 #include "engine/text/java/java_date_format.h"
+#include "tests/support/paths.h"
 
 #include <QFile>
 #include <QJsonArray>
@@ -134,7 +135,7 @@ struct Tally
     }
 };
 
-constexpr QLatin1String dataFolder{MILLRACE_TEST_DATA "/engine/datatype/data/"};
+const QString dataFolder = test::sourcePath("tests/engine/datatype/data/");
 
 QJsonObject withDifferences(QJsonObject vector)
 {

@@ -5,6 +5,7 @@
 #include "engine/model/monitoring/alert.h"
 #include "engine/services/engine.h"
 #include "tests/support/free_port.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 
 #include <QDirIterator>
@@ -158,10 +159,10 @@ private Q_SLOTS:
 private:
     ChannelConfig channel(const Edit &edit) const
     {
-        PropertyTree document =
-            caseChannel(QStringLiteral(MILLRACE_TEST_DATA "/cases/adt_mllp_basic/channel.xml"),
-                        m_folder->path())
-                .document;
+        PropertyTree document = caseChannel(
+                                    test::sourcePath("tests/cases/adt_mllp_basic/channel.xml"),
+                                    m_folder->path())
+                                    .document;
         document.set("sourceConnector/properties/listenerConnectorProperties/port",
                      QByteArray::number(m_port));
         document.set("exportData/metadata/userId", "1"); // As in a file from OIE.
@@ -840,10 +841,10 @@ void TestChannelCheck::triesDestinationsWhenAsked()
 // The golden channels ran in OIE, so they must pass validation.
 void TestChannelCheck::goldenChannelsRaiseNoFalseAlarm()
 {
-    QDirIterator files(QStringLiteral(MILLRACE_TEST_DATA "/cases"), {u"channel*.xml"_s},
-                       QDir::Files, QDirIterator::Subdirectories);
+    QDirIterator files(test::sourcePath("tests/cases"), {u"channel*.xml"_s}, QDir::Files,
+                       QDirIterator::Subdirectories);
     const QByteArray expectedFailures = fileText(
-        QStringLiteral(MILLRACE_TEST_DATA "/cases/expected_failures.txt"));
+        test::sourcePath("tests/cases/expected_failures.txt"));
     QStringList alarms, missingKeys, comparedPatterns, emptySettings;
     int count = 0;
     while (files.hasNext()) {

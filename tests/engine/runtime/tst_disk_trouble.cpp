@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/services/engine.h"
 #include "tests/support/mllp_peer.h"
+#include "tests/support/paths.h"
 #include "tests/support/power_loss_vfs.h"
 #include "tests/support/test_main.h"
 #include "tests/support/wait.h"
@@ -35,7 +36,7 @@ QByteArray adt(const QByteArray &controlId)
 // The bench's channel: MLLP in, a script, a File Writer and a Channel Writer.
 QByteArray channelFile(quint16 port, const QString &out, Queues queues)
 {
-    QFile file(QStringLiteral(MILLRACE_TEST_DATA "/bench/channels/load_development_8.xml"));
+    QFile file(sourcePath("tests/bench/channels/load_development_8.xml"));
     if (!file.open(QIODevice::ReadOnly))
         qFatal("no %s", qPrintable(file.fileName()));
     QByteArray xml = file.readAll();

@@ -4,6 +4,7 @@
 #include "engine/channel/compiled_channel.h"
 #include "engine/channel/java/java_plan.h"
 #include "tests/engine/script/script_fixture.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 
 namespace tst_everyday_scripts {
@@ -12,8 +13,7 @@ using namespace millrace;
 
 QByteArray dataFile(const char *name)
 {
-    QFile file(QString::fromUtf8(MILLRACE_SOURCE_DIR "/tests/engine/runtime/data/")
-               + QLatin1String(name));
+    QFile file(test::sourcePath("tests/engine/runtime/data/") + QLatin1String(name));
     return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
 }
 

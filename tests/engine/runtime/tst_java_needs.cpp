@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests which classes and JDBC drivers are found in scripts and count as not built in.
 #include "engine/channel/java/java_needs.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 
 namespace tst_java_needs {
@@ -223,7 +224,7 @@ void TestJavaNeeds::acceptsWhatIsBuiltIn()
 {
     QStringList needed;
     for (const QString &name : {u"java_calls.txt"_s, u"java_dates.txt"_s}) {
-        QFile file(QString::fromUtf8(MILLRACE_TEST_DATA "/engine/script/data/") + name);
+        QFile file(test::sourcePath("tests/engine/script/data/") + name);
         QVERIFY(file.open(QIODevice::ReadOnly));
         for (const QString &line : QString::fromUtf8(file.readAll()).split(u'\n')) {
             if (line.startsWith(u'#') || line.endsWith(u"\tnot supported"))

@@ -5,6 +5,7 @@
 #include "engine/base/literals.h"
 #include "engine/services/engine.h"
 #include "tests/support/free_port.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 #include "tests/support/wait.h"
 
@@ -38,7 +39,7 @@ QByteArray escaped(QByteArray text)
 
 QByteArray channelXml(const Make &make)
 {
-    QFile file(QStringLiteral(MILLRACE_TEST_DATA "/cases/raw_raw/channel.xml"));
+    QFile file(sourcePath("tests/cases/raw_raw/channel.xml"));
     if (!file.open(QIODevice::ReadOnly))
         qFatal("no channel");
     QByteArray xml = file.readAll();
@@ -522,8 +523,8 @@ void tst_Operations::theGlobalPreprocessorRunsInEachChannel()
 
 void tst_Operations::userApiIsComplete()
 {
-    QFile list(QStringLiteral(MILLRACE_TEST_DATA "/engine/services/data/oie_user_api.txt"));
-    QFile check(QStringLiteral(MILLRACE_TEST_DATA "/engine/services/data/check_user_api.js"));
+    QFile list(sourcePath("tests/engine/services/data/oie_user_api.txt"));
+    QFile check(sourcePath("tests/engine/services/data/check_user_api.js"));
     QVERIFY(list.open(QIODevice::ReadOnly) && check.open(QIODevice::ReadOnly));
     make({.name = u"a"_s,
           .postprocessor = "var list = `" + list.readAll() + "`;" + check.readAll()});
@@ -861,7 +862,7 @@ void tst_Operations::anAlertDoesNotAnswerItself()
 void tst_Operations::aBrokenConnectionIsAnErrorOfTheSource()
 {
     const quint16 port = testing::freePort();
-    QFile file(QStringLiteral(MILLRACE_TEST_DATA "/cases/adt_mllp_basic/channel.xml"));
+    QFile file(sourcePath("tests/cases/adt_mllp_basic/channel.xml"));
     QVERIFY(file.open(QIODevice::ReadOnly));
     import(file.readAll()
                .replace("<port>16661</port>", "<port>" + QByteArray::number(port) + "</port>")

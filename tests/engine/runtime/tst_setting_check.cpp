@@ -5,6 +5,7 @@
 #include "engine/channel_xml/channel_reader.h"
 #include "engine/connectors/builtin_connectors.h"
 #include "engine/datatype/data_type.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 
 #include <QDirIterator>
@@ -19,7 +20,7 @@ namespace {
 // Returns a file of the repository, or nothing if it does not exist.
 QByteArray sourceFile(const QString &path)
 {
-    QFile file(QDir(QStringLiteral(MILLRACE_TEST_DATA "/..")).filePath(path));
+    QFile file(QDir(test::sourcePath()).filePath(path));
     return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
 }
 
@@ -56,8 +57,8 @@ QString readingCode(const QString &folder, const QByteArray &propertiesClass)
         uR"((?ms)^(inline )?(std::vector<)?PropertySpec>? [^;]*?^\{.*?^\})"_s);
     QStringList stems{u"engine/model/config/channel_config"_s,
                       u"engine/model/config/retry_settings"_s};
-    QDirIterator files(QStringLiteral(MILLRACE_TEST_DATA "/../") + folder, {u"*.cpp"_s},
-                       QDir::Files, QDirIterator::Subdirectories);
+    QDirIterator files(test::sourcePath() + u'/' + folder, {u"*.cpp"_s}, QDir::Files,
+                       QDirIterator::Subdirectories);
     while (files.hasNext()) {
         if (sourceFile(files.next()).contains(propertiesClass))
             stems << files.filePath().chopped(4);

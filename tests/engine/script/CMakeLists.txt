@@ -21,4 +21,3 @@ add_custom_command(OUTPUT "${example_jar}"
     DEPENDS "${example_source}"
     VERBATIM)
 target_sources(script_tests PRIVATE "${example_jar}")
-target_compile_definitions(script_tests PRIVATE MILLRACE_EXAMPLE_JAR="${example_jar}")

@@ -3,6 +3,7 @@
 
 #include "engine/base/literals.h"
 #include "engine/script/e4x/e4x_runtime.h"
+#include "tests/support/paths.h"
 
 #include <QFile>
 #include <QString>
@@ -75,8 +76,7 @@ private:
 /// The result is empty for an unknown name.
 inline QByteArray testMessage(const char *name)
 {
-    QFile file(QString::fromUtf8(MILLRACE_TEST_DATA "/engine/script/data/%1.xml")
-                   .arg(QLatin1String(name)));
+    QFile file(sourcePath("tests/engine/script/data/%1.xml").arg(QLatin1String(name)));
     return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
 }
 

@@ -2,6 +2,7 @@
 // Tests scripts in JVM mode. The results in data/jvm_snippets.jsonl are those of OIE 4.5.2.
 #include "engine/model/values/live_object.h"
 #include "tests/engine/script/script_fixture.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 
 #include <future>
@@ -60,8 +61,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("script");
         QTest::addColumn<QString>("expected");
-        QFile file(
-            QString::fromUtf8(MILLRACE_SOURCE_DIR "/tests/engine/script/data/jvm_snippets.jsonl"));
+        QFile file(test::sourcePath("tests/engine/script/data/jvm_snippets.jsonl"));
         QVERIFY(file.open(QIODevice::ReadOnly));
         while (!file.atEnd()) {
             const QJsonObject row = QJsonDocument::fromJson(file.readLine()).object();
@@ -147,7 +147,7 @@ private Q_SLOTS:
 
     void channelsWithTheSameJarsShareTheirClasses()
     {
-        const QStringList jars{QString::fromUtf8(MILLRACE_EXAMPLE_JAR)};
+        const QStringList jars{test::buildPath("tests/engine/script/example_library.jar")};
         const QByteArray script =
             "importPackage(Packages.example.library);"
             "return new Counter().number + ' ' + Counter.isOnContextClassPath()";

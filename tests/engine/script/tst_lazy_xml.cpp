@@ -7,6 +7,7 @@
 #include "engine/script/e4x/xml_list_cache.h"
 #include "tests/engine/script/script_fixture.h"
 #include "tests/support/nightly.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 
 #include <random>
@@ -270,7 +271,7 @@ private Q_SLOTS:
 
     void cachedListsAgreeWithAModel()
     {
-        QFile file(QStringLiteral(MILLRACE_TEST_DATA "/engine/script/data/list_edits.js"));
+        QFile file(test::sourcePath("tests/engine/script/data/list_edits.js"));
         QVERIFY(file.open(QIODevice::ReadOnly));
         const QByteArray script = file.readAll();
         ScriptFixture f;

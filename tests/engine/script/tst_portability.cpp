@@ -2,6 +2,7 @@
 // Compares the portability warnings with what OIE did.
 #include "engine/base/literals.h"
 #include "engine/script/portability/script_portability.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 
 #include <QtTest>
@@ -39,7 +40,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QByteArray>("script");
         QTest::addColumn<bool>("isPortable");
-        QFile file(QStringLiteral(MILLRACE_TEST_DATA "/engine/script/data/portability.txt"));
+        QFile file(test::sourcePath("tests/engine/script/data/portability.txt"));
         QVERIFY(file.open(QIODevice::ReadOnly));
         for (const QByteArray &line : file.readAll().trimmed().split('\n')) {
             if (line.startsWith('#'))

@@ -6,6 +6,7 @@
 #include "engine/script/script_reference.h"
 #include "tests/engine/script/script_fixture.h"
 #include "tests/support/batch_sources.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 
 #include <QFile>
@@ -79,7 +80,7 @@ class tst_ScriptReference : public QObject
 private Q_SLOTS:
     void pageIsInStep()
     {
-        QFile page(QStringLiteral(MILLRACE_TEST_DATA "/../docs/reference/script_reference.md"));
+        QFile page(test::sourcePath("docs/reference/script_reference.md"));
         QVERIFY(page.open(QIODevice::ReadOnly));
         if (page.readAll() == scriptReferencePage())
             return;

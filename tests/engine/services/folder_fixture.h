@@ -8,6 +8,7 @@
 #include "engine/authoring/documents.h"
 #include "engine/base/literals.h"
 #include "engine/services/engine.h"
+#include "tests/support/paths.h"
 
 #include <QDir>
 #include <QDirIterator>
@@ -65,8 +66,8 @@ inline QMap<QString, QByteArray> contentsBelow(const QString &folder)
 /// Returns a channel with a Channel Reader, one JavaScript step and an HTTP Sender.
 inline PropertyTree sampleChannel(const QByteArray &id, const QByteArray &name)
 {
-    PropertyTree tree = require(authoring::readElement(
-        contentOf(QStringLiteral(MILLRACE_TEST_DATA "/cases/raw_raw/channel.xml"))));
+    PropertyTree tree = require(
+        authoring::readElement(contentOf(sourcePath("tests/cases/raw_raw/channel.xml"))));
     tree.set("id", id);
     tree.set("name", name);
     tree.set(stepScriptPath, "var a = 1;\nvar b = 2;\nvar c = 3;");

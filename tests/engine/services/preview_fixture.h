@@ -3,6 +3,7 @@
 
 #include "engine/authoring/documents.h"
 #include "engine/services/engine.h"
+#include "tests/support/paths.h"
 
 #include <QFile>
 #include <QTemporaryDir>
@@ -22,7 +23,7 @@ public:
                                          .lifetime = EngineOptions::Lifetime::OneCommand})
                                .value()))
     {
-        QFile file(QStringLiteral(MILLRACE_TEST_DATA "/cases/hl7_no_steps/channel.xml"));
+        QFile file(sourcePath("tests/cases/hl7_no_steps/channel.xml"));
         if (!file.open(QIODevice::ReadOnly))
             qFatal("The channel is missing");
         document = authoring::readChannelFile(file.readAll())->document;
@@ -51,8 +52,7 @@ public:
     /// Gives the destination another type, with the default settings in `fileName`.
     void setDestinationType(const QByteArray &name, const char *fileName)
     {
-        QFile file(QStringLiteral(MILLRACE_TEST_DATA "/engine/connectors/data/")
-                   + QLatin1String(fileName));
+        QFile file(sourcePath("tests/engine/connectors/data/") + QLatin1String(fileName));
         if (!file.open(QIODevice::ReadOnly))
             qFatal("The settings are missing");
         PropertyTree properties = *authoring::readElement(file.readAll());

@@ -3,6 +3,7 @@
 #include "engine/base/literals.h"
 #include "engine/services/engine.h"
 #include "tests/support/free_port.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 #include "tests/support/wait.h"
 
@@ -23,7 +24,7 @@ namespace {
 
 QByteArray fileText(const char *name)
 {
-    QFile file(QStringLiteral(MILLRACE_TEST_DATA "/cases/") + QLatin1String(name));
+    QFile file(test::sourcePath("tests/cases/") + QLatin1String(name));
     if (!file.open(QIODevice::ReadOnly))
         qFatal("no %s", name);
     return file.readAll();

@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "engine/services/engine.h"
 #include "tests/support/mllp_peer.h"
+#include "tests/support/paths.h"
 #include "tests/support/power_loss_vfs.h"
 #include "tests/support/test_main.h"
 #include "tests/support/wait.h"
@@ -24,8 +25,7 @@ namespace {
 
 QByteArray channelFile(const char *mode, quint16 port, const QString &out)
 {
-    QFile file(QStringLiteral(MILLRACE_TEST_DATA "/bench/channels/load_%1_8.xml")
-                   .arg(QLatin1String(mode)));
+    QFile file(sourcePath("tests/bench/channels/load_%1_8.xml").arg(QLatin1String(mode)));
     if (!file.open(QIODevice::ReadOnly))
         qFatal("no %s", qPrintable(file.fileName()));
     QByteArray xml = file.readAll();

@@ -8,6 +8,7 @@
 #include "engine/services/engine.h"
 #include "tests/engine/store/test_database.h"
 #include "tests/support/nightly.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 
 #include <QFile>
@@ -28,7 +29,7 @@ namespace {
 // message, and in the global map.
 QByteArray channelFile()
 {
-    QFile file(QStringLiteral(MILLRACE_TEST_DATA "/cases/queue_retry/channel.xml"));
+    QFile file(test::sourcePath("tests/cases/queue_retry/channel.xml"));
     if (!file.open(QIODevice::ReadOnly))
         qFatal("no %s", qPrintable(file.fileName()));
     QByteArray xml = file.readAll();

@@ -3,6 +3,7 @@
 #include "engine/model/testing/replay_verdict.h"
 #include "engine/testing/code_units.h"
 #include "tests/engine/testing/lab_workspace.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 
 namespace tst_history_check {
@@ -103,8 +104,7 @@ private Q_SLOTS:
             return Answer{mllpFrame("MSH|^~\\&|PEER||||2020||ACK|1|P|2.5\rMSA|"_qba
                                     + (content.contains("|N2|") ? "AE|N2|No bed\r" : "AA|N1\r"))};
         });
-        QFile defaults(QStringLiteral(MILLRACE_TEST_DATA
-                                      "/engine/connectors/data/TcpDispatcherProperties.xml"));
+        QFile defaults(sourcePath("tests/engine/connectors/data/TcpDispatcherProperties.xml"));
         QVERIFY(defaults.open(QIODevice::ReadOnly));
         PropertyTree properties = need(authoring::readElement(defaults.readAll()));
         properties.attributes.emplace_back("class", std::exchange(properties.name, "properties"));

@@ -3,6 +3,7 @@
 // environment variables MILLRACE_PATTERNS and MILLRACE_SEED choose how many, and which.
 #include "engine/base/literals.h"
 #include "engine/text/java/java_regex.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 
 #include <QJsonArray>
@@ -59,11 +60,10 @@ private Q_SLOTS:
     {
         const QString count = qEnvironmentVariable("MILLRACE_PATTERNS", u"500"_s);
         QProcess java;
-        java.start(
-            u"java"_s,
-            {u"-XX:TieredStopAtLevel=1"_s,
-             QString::fromUtf8(MILLRACE_TEST_DATA "/engine/text/data/GeneratedPatterns.java"),
-             qEnvironmentVariable("MILLRACE_SEED", u"1"_s), count});
+        java.start(u"java"_s,
+                   {u"-XX:TieredStopAtLevel=1"_s,
+                    test::sourcePath("tests/engine/text/data/GeneratedPatterns.java"),
+                    qEnvironmentVariable("MILLRACE_SEED", u"1"_s), count});
         QVERIFY(java.waitForFinished(-1));
         QVERIFY2(java.exitCode() == 0, java.readAllStandardError().constData());
 

@@ -4,6 +4,7 @@
 #include "engine/base/jvm/java_installation.h"
 #include "engine/base/log.h"
 #include "engine/services/engine.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 
 #include <QDir>
@@ -21,7 +22,7 @@ const QString jdkClass = u"javax.naming.ldap.LdapName"_s;
 ChannelConfig channelWith(const QByteArray &script, JavaMode mode = JavaMode::Automatic,
                           const std::vector<LibraryResource> &resources = {})
 {
-    QFile file(QStringLiteral(MILLRACE_TEST_DATA "/cases/raw_raw/channel.xml"));
+    QFile file(test::sourcePath("tests/cases/raw_raw/channel.xml"));
     if (!file.open(QIODevice::ReadOnly))
         qFatal("The channel is missing");
     PropertyTree document = authoring::readChannelFile(file.readAll())->document;

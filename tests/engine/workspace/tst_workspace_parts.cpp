@@ -7,6 +7,7 @@
 #include "engine/services/engine.h"
 #include "engine/store/sql_message_store.h"
 #include "engine/store/workspace_database.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 
 #include <QSignalSpy>
@@ -28,7 +29,7 @@ QByteArray escaped(QByteArray text)
 QByteArray channelXml(const QByteArray &name, const QByteArray &result,
                       const QByteArray &exportData = {})
 {
-    QFile file(QStringLiteral(MILLRACE_TEST_DATA "/cases/raw_raw/channel.xml"));
+    QFile file(test::sourcePath("tests/cases/raw_raw/channel.xml"));
     if (!file.open(QIODevice::ReadOnly))
         qFatal("no channel");
     QByteArray xml = file.readAll();

@@ -10,6 +10,7 @@
 #include "engine/channel_xml/script_secrets.h"
 #include "engine/channel_xml/secrets.h"
 #include "tests/engine/services/folder_fixture.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 #include "tests/support/wait.h"
 
@@ -95,7 +96,7 @@ private Q_SLOTS:
     void allCasesSurviveTheFiles()
     {
         int count = 0;
-        QDirIterator found(QStringLiteral(MILLRACE_TEST_DATA "/cases"), {u"*.xml"_s}, QDir::Files,
+        QDirIterator found(sourcePath("tests/cases"), {u"*.xml"_s}, QDir::Files,
                            QDirIterator::Subdirectories);
         while (found.hasNext()) {
             const QByteArray xml = contentOf(found.next());

@@ -11,6 +11,7 @@
 #include "tests/support/idle.h"
 #include "tests/support/need.h"
 #include "tests/support/nightly.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 #include "ui/common/viewer/content_menu.h"
 #include "ui/common/viewer/content_pane.h"
@@ -112,7 +113,7 @@ private Q_SLOTS:
     {
         QCoreApplication::setOrganizationName(u"millrace-test"_s);
         QCoreApplication::setApplicationName(u"tst_generated_filters"_s);
-        const QDir cases(QStringLiteral(MILLRACE_TEST_DATA "/cases"));
+        const QDir cases(sourcePath("tests/cases"));
         m_engine = need(Engine::open({.dataDir = m_folder.path()}));
         for (const QString &name : cases.entryList(QDir::Dirs | QDir::NoDotAndDotDot)) {
             QByteArray xml = contentsOfFile(cases.filePath(name + u"/channel.xml"_s));

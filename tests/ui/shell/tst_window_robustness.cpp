@@ -2,6 +2,7 @@
 // Tests that menus, dialogs, tables and dropped files neither end nor freeze the program, whose
 // engine runs in the same process.
 #include "tests/support/idle.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/window_fixture.h"
 #include "ui/common/document/channel_documents.h"
@@ -157,7 +158,7 @@ private Q_SLOTS:
         static const QRegularExpression waiting(
             uR"(\bQMenu \w+[(;]|Policy\(Qt::ActionsContextMenu|[mM]enu\w*(\(\))?(\.|->|::)exec\([^)])"_s);
         QStringList found;
-        for (QDirIterator files(QLatin1String(MILLRACE_SOURCE_DIR "/ui"), {u"*.cpp"_s}, QDir::Files,
+        for (QDirIterator files(sourcePath("ui"), {u"*.cpp"_s}, QDir::Files,
                                 QDirIterator::Subdirectories);
              files.hasNext();) {
             QFile file(files.next());

@@ -4,6 +4,7 @@
 #include "engine/base/jvm/java_installation.h"
 #include "engine/script/portability/script_portability.h"
 #include "tests/engine/services/preview_fixture.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 
 #include <QDir>
@@ -66,7 +67,7 @@ private Q_SLOTS:
     // The lines of this file that tst_Portability leaves to a run.
     void notesWhereOieDiffers()
     {
-        QFile file(QStringLiteral(MILLRACE_TEST_DATA "/engine/script/data/portability.txt"));
+        QFile file(sourcePath("tests/engine/script/data/portability.txt"));
         QVERIFY(file.open(QIODevice::ReadOnly));
         QByteArrayList lines = file.readAll().trimmed().split('\n');
         lines.removeIf([](const QByteArray &line) { return line.startsWith('#'); });

@@ -8,6 +8,7 @@
 #include "engine/store/sql_message_store.h"
 #include "tests/engine/store/test_database.h"
 #include "tests/support/need.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 #include "tests/support/wait.h"
 
@@ -25,7 +26,7 @@ namespace {
 // otherwise.
 QByteArray channelXml()
 {
-    QFile file(QStringLiteral(MILLRACE_TEST_DATA "/cases/raw_raw/channel.xml"));
+    QFile file(sourcePath("tests/cases/raw_raw/channel.xml"));
     if (!file.open(QIODevice::ReadOnly))
         qFatal("no raw_raw");
     QByteArray xml = file.readAll();

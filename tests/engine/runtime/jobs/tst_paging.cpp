@@ -7,6 +7,7 @@
 #include "engine/base/literals.h"
 #include "engine/services/engine.h"
 #include "tests/support/need.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 #include "tests/support/wait.h"
 
@@ -55,7 +56,7 @@ int traceConnection(sqlite3 *connection, const char **, const sqlite3_api_routin
 // removes all messages that have not failed.
 QByteArray channelXml(const QByteArray &name)
 {
-    QFile file(QStringLiteral(MILLRACE_TEST_DATA "/cases/raw_raw/channel.xml"));
+    QFile file(sourcePath("tests/cases/raw_raw/channel.xml"));
     if (!file.open(QIODevice::ReadOnly))
         qFatal("no raw_raw");
     QByteArray xml = file.readAll();

@@ -5,6 +5,7 @@
 #include "engine/model/message/message_document.h"
 #include "engine/services/engine.h"
 #include "tests/engine/store/test_database.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 #include "tests/support/wait.h"
 
@@ -74,7 +75,7 @@ void TestPruner::open()
 
 ChannelId TestPruner::import(const QByteArray &pruning, const QByteArray &mode)
 {
-    QFile file(QStringLiteral(MILLRACE_TEST_DATA "/cases/raw_raw/channel.xml"));
+    QFile file(sourcePath("tests/cases/raw_raw/channel.xml"));
     if (!file.open(QIODevice::ReadOnly))
         qFatal("no raw_raw");
     QByteArray xml = file.readAll();

@@ -7,6 +7,7 @@
 #include "tests/engine/store/test_database.h"
 #include "tests/support/free_port.h"
 #include "tests/support/mllp_peer.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 
 #include <QTemporaryDir>
@@ -70,8 +71,7 @@ private:
         return query;
     }
 
-    const QByteArray m_raw = contentOfFile(
-        QStringLiteral(MILLRACE_TEST_DATA "/cases/raw_raw/channel.xml"));
+    const QByteArray m_raw = contentOfFile(sourcePath("tests/cases/raw_raw/channel.xml"));
     TestDatabases m_databases;
     std::unique_ptr<QTemporaryDir> m_folder;
     std::unique_ptr<Engine> m_engine;
@@ -188,7 +188,7 @@ void TestStoredMessages::storesTheRejectingRules()
 void TestStoredMessages::keepsBadFrames()
 {
     const int port = testing::freePort();
-    deploy(contentOfFile(QStringLiteral(MILLRACE_TEST_DATA "/cases/adt_mllp_basic/channel.xml"))
+    deploy(contentOfFile(sourcePath("tests/cases/adt_mllp_basic/channel.xml"))
                .replace("16661", QByteArray::number(port))
                .replace("@OUT@", m_folder->path().toUtf8()));
     auto read = [&, last = qint64(0)](const QByteArray &bytes) mutable {
@@ -280,8 +280,7 @@ void TestStoredMessages::exportsDeidentifiedMessages()
 void TestStoredMessages::importsOieFolders()
 {
     deploy(m_raw);
-    const QByteArray xml = contentOfFile(
-        QStringLiteral(MILLRACE_TEST_DATA "/engine/channel_xml/data/message.xml"));
+    const QByteArray xml = contentOfFile(sourcePath("tests/engine/channel_xml/data/message.xml"));
     const QDir folder(m_folder->filePath(u"export"_s));
     QVERIFY(folder.mkpath(u"channel"_s));
     for (const int id : {10, 9}) {

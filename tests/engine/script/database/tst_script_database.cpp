@@ -6,6 +6,7 @@
 #include "engine/db/jdbc_url.h"
 #include "engine/script/database/sql_script_databases.h"
 #include "tests/engine/script/script_fixture.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 
 #include <QJsonArray>
@@ -192,7 +193,7 @@ private Q_SLOTS:
     void rowSetsMatchOie()
     {
         const auto read = [](const char *name) {
-            QFile file(QLatin1String(MILLRACE_TEST_DATA "/engine/script/database/data/")
+            QFile file(test::sourcePath("tests/engine/script/database/data/")
                        + QLatin1String(name));
             return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
         };

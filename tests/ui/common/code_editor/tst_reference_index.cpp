@@ -2,6 +2,7 @@
 // Searches the script reference. tests/e2e/commands/snippets.py runs the snippets.
 #include "engine/authoring/scripts.h"
 #include "engine/base/literals.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 #include "ui/common/code_editor/channel_names.h"
 #include "ui/common/code_editor/reference_index.h"
@@ -58,8 +59,8 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("query");
         QTest::addColumn<QString>("title");
-        QFile file(QStringLiteral(MILLRACE_SOURCE_DIR
-                                  "/tests/ui/common/code_editor/data/reference_searches.txt"));
+        QFile file(
+            millrace::test::sourcePath("tests/ui/common/code_editor/data/reference_searches.txt"));
         QVERIFY(file.open(QIODevice::ReadOnly));
         for (const QString &line : QString::fromUtf8(file.readAll()).split(u'\n')) {
             if (const QStringList sides = line.split(u" => "_s); sides.size() == 2)

@@ -8,6 +8,7 @@
 #include "engine/authoring/documents.h"
 #include "engine/model/settings/property_values.h"
 #include "tests/support/nightly.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/common/core/channel_list.h"
@@ -238,7 +239,7 @@ class TestEmptySettings : public QObject
                               const QByteArray &state) const
     {
         PropertyTree tree = *authoring::readElement(
-            contentOf(QStringLiteral(MILLRACE_TEST_DATA "/cases/raw_raw/channel.xml")));
+            contentOf(millrace::test::sourcePath("tests/cases/raw_raw/channel.xml")));
         tree.set("id", name.toUtf8());
         tree.set("name", name.toUtf8());
         tree.set("properties/initialState", state);
@@ -431,9 +432,8 @@ private Q_SLOTS:
         m_mailPort = m_mailServer->serverPort();
         QVERIFY(QDir(m_dir.path()).mkdir(u"files"_s));
         QVERIFY(await(m_workspace->engine().services().broker.goOnline()).ok());
-        m_facts = QJsonDocument::fromJson(
-                      contentOf(QStringLiteral(MILLRACE_TEST_DATA
-                                               "/ui/common/forms/data/empty_settings.json")))
+        m_facts = QJsonDocument::fromJson(contentOf(millrace::test::sourcePath(
+                                              "tests/ui/common/forms/data/empty_settings.json")))
                       .object();
         for (const ConnectorTypeInfo &type : authoring::connectorTypes()) {
             QVERIFY2(!factsOf(type).isEmpty(), qPrintable(type.transportName));

@@ -6,6 +6,7 @@
 #include "engine/model/matching/message_filter.h"
 #include "engine/model/matching/search_migration.h"
 #include "engine/model/matching/search_text.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 #include "ui/common/message_filter/saved_searches.h"
 
@@ -705,7 +706,7 @@ void tst_MessageFilter::savedSearchesOfVersion16AreRead()
     QCoreApplication::setApplicationName(u"tst_message_filter"_s);
     const auto clear = qScopeGuard([] { QSettings().clear(); });
     const QSettings saved(
-        QStringLiteral(MILLRACE_TEST_DATA "/ui/common/message_filter/data/searches_1_6.conf"),
+        millrace::test::sourcePath("tests/ui/common/message_filter/data/searches_1_6.conf"),
         QSettings::IniFormat);
     for (const QString &name : saved.allKeys())
         QSettings().setValue(name, saved.value(name));

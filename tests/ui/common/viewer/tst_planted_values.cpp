@@ -7,6 +7,7 @@
 #include "engine/authoring/content/outline.h"
 #include "engine/base/literals.h"
 #include "engine/testing/deidentification.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 #include "ui/common/viewer/patient_mask.h"
 #include "ui/messages/ticket_report.h"
@@ -179,7 +180,7 @@ private:
 QStringList originals()
 {
     const QString folder = qEnvironmentVariable("MILLRACE_HL7_FOLDER",
-                                                QLatin1String(MILLRACE_SOURCE_DIR "/resources"));
+                                                millrace::test::sourcePath("resources"));
     QStringList paths;
     for (QDirIterator files(folder, {u"*.hl7"_s}, QDir::Files, QDirIterator::Subdirectories);
          files.hasNext();)

@@ -2,6 +2,7 @@
 // Tests the Code Templates page.
 #include "engine/base/literals.h"
 #include "tests/support/idle.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/targets.h"
 #include "tests/ui/workspace_fixture.h"
@@ -187,7 +188,7 @@ private Q_SLOTS:
 
     void channels()
     {
-        QFile file(QStringLiteral(MILLRACE_TEST_DATA "/../resources/examples/adt_example.xml"));
+        QFile file(sourcePath("resources/examples/adt_example.xml"));
         QVERIFY(file.open(QIODevice::ReadOnly));
         const auto imported = ui::test::await(engine().channels().importXml(file.readAll()));
         QVERIFY(imported.ok());
@@ -302,7 +303,7 @@ private Q_SLOTS:
     void exportsAndImports()
     {
         // Without a channel, an import would not ask.
-        QFile channel(QStringLiteral(MILLRACE_TEST_DATA "/../resources/examples/adt_example.xml"));
+        QFile channel(sourcePath("resources/examples/adt_example.xml"));
         QVERIFY(channel.open(QIODevice::ReadOnly));
         const auto imported = ui::test::await(engine().channels().importXml(channel.readAll()));
         QVERIFY(imported.ok());

@@ -3,6 +3,7 @@
 #include "engine/base/literals.h"
 #include "engine/model/scripts/script_text.h"
 #include "tests/support/idle.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/targets.h"
 #include "tests/ui/workspace_fixture.h"
@@ -37,7 +38,7 @@ class tst_Scripts : public QObject
 
     std::shared_ptr<ChannelDocument> openExample(ChannelDocuments &documents)
     {
-        QFile file(QStringLiteral(MILLRACE_TEST_DATA "/../resources/examples/adt_example.xml"));
+        QFile file(sourcePath("resources/examples/adt_example.xml"));
         if (!file.open(QIODevice::ReadOnly))
             return {};
         const auto imported = ui::test::await(

@@ -4,6 +4,7 @@
 #include "engine/base/literals.h"
 #include "tests/support/idle.h"
 #include "tests/support/need.h"
+#include "tests/support/paths.h"
 #include "tests/ui/drop.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/common/core/channel_list.h"
@@ -40,7 +41,7 @@ public:
                       m_services.preview, m_services.tests},
                      m_documents, m_problems)
     {
-        QFile file(QString::fromUtf8(MILLRACE_TEST_DATA "/cases/hl7_no_steps/channel.xml"));
+        QFile file(millrace::test::sourcePath("tests/cases/hl7_no_steps/channel.xml"));
         MILLRACE_CHECK(file.open(QIODevice::ReadOnly));
         const auto imported = await(m_services.channels.importXml(file.readAll()));
         settle();

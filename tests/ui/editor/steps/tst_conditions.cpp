@@ -2,6 +2,7 @@
 // Tests the conditions of rules, rows and loops, and what typed constants and drags become.
 #include "engine/authoring/documents.h"
 #include "engine/authoring/mapping/field_rule.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/editor/steps/steps_fixture.h"
 #include "ui/common/document/data_type_edits.h"
@@ -81,7 +82,7 @@ class TestConditions : public QObject
     // Returns the rules that a released version has saved in a folder of this test.
     static std::vector<PropertyTree> savedRules(const QString &path)
     {
-        QFile file(QString::fromUtf8(MILLRACE_TEST_DATA "/ui/editor/steps/data/") + path);
+        QFile file(sourcePath("tests/ui/editor/steps/data/") + path);
         MILLRACE_CHECK(file.open(QIODevice::ReadOnly));
         return authoring::readElement(file.readAll())
             ->find("sourceConnector/filter/elements")
@@ -378,8 +379,7 @@ private Q_SLOTS:
     void savedConditionsKeepTheirOutcomesBesideNewOnes()
     {
         const QDir all(qEnvironmentVariable(
-            "MILLRACE_SAVED_CONDITIONS",
-            QString::fromUtf8(MILLRACE_TEST_DATA "/ui/editor/steps/data/conditions_1_5")));
+            "MILLRACE_SAVED_CONDITIONS", sourcePath("tests/ui/editor/steps/data/conditions_1_5")));
         const QStringList names = all.entryList(QDir::Dirs | QDir::NoDotAndDotDot);
         QVERIFY(!names.isEmpty());
         for (const QString &name : names) {

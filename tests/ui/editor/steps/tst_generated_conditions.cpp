@@ -13,6 +13,7 @@
 #include "engine/model/matching/search_text.h"
 #include "engine/store/search/word_list.h"
 #include "tests/engine/store/test_database.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/editor/steps/steps_fixture.h"
 #include "ui/common/document/data_type_edits.h"
@@ -36,7 +37,7 @@ constexpr StepList transformer{0, StepPart::Transformer};
 
 QByteArray askOracle(QStringList arguments, const QByteArray &input = {})
 {
-    arguments.prepend(QString::fromUtf8(MILLRACE_TEST_DATA "/ui/editor/steps/condition_oracle.py"));
+    arguments.prepend(sourcePath("tests/ui/editor/steps/condition_oracle.py"));
     QProcess oracle;
     oracle.setProcessChannelMode(QProcess::ForwardedErrorChannel);
     oracle.start(u"python3"_s, arguments);
@@ -341,9 +342,8 @@ private Q_SLOTS:
 
     void aConditionMeansTheSameEverywhere()
     {
-        const QString folder = qEnvironmentVariable(
-            "MILLRACE_RULES_MESSAGES",
-            QString::fromUtf8(MILLRACE_TEST_DATA "/../resources/samples/HL7V2"));
+        const QString folder = qEnvironmentVariable("MILLRACE_RULES_MESSAGES",
+                                                    sourcePath("resources/samples/HL7V2"));
         const QByteArray made = askOracle(
             {u"generate"_s, folder, qEnvironmentVariable("MILLRACE_RULES", u"4"_s)});
 

@@ -7,6 +7,7 @@
 #include "engine/authoring/documents.h"
 #include "engine/authoring/hl7_names.h"
 #include "tests/support/need.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/editor/steps/steps_fixture.h"
 
@@ -190,11 +191,10 @@ class TestGeneratedRules : public QObject
     void start(int seed, const StepList &list)
     {
         m_random.seed(quint32(seed));
-        const QFileInfoList files =
-            QDir(qEnvironmentVariable(
-                     "MILLRACE_RULES_MESSAGES",
-                     QString::fromUtf8(MILLRACE_TEST_DATA "/../resources/samples/HL7V2")))
-                .entryInfoList(QDir::Files, QDir::Name);
+        const QFileInfoList files = QDir(
+                                        qEnvironmentVariable("MILLRACE_RULES_MESSAGES",
+                                                             sourcePath("resources/samples/HL7V2")))
+                                        .entryInfoList(QDir::Files, QDir::Name);
         QFile file(files.at(seed % files.size()).filePath());
         QVERIFY(file.open(QIODevice::ReadOnly));
         m_sample = segmentsOf(QString::fromUtf8(file.readAll()));

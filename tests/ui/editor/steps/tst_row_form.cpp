@@ -2,6 +2,7 @@
 // Fills in the form of rows and loops, and checks what the channel then makes of other messages.
 #include "engine/authoring/connector_element.h"
 #include "engine/authoring/documents.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/editor/steps/steps_fixture.h"
 #include "tests/ui/screens.h"
@@ -404,8 +405,7 @@ private Q_SLOTS:
 
     void aTableOfAnEarlierVersionIsUpdatedFirst()
     {
-        QFile file(QString::fromUtf8(MILLRACE_TEST_DATA
-                                     "/ui/editor/steps/data/conditions_1_5/rows/channel.xml"));
+        QFile file(sourcePath("tests/ui/editor/steps/data/conditions_1_5/rows/channel.xml"));
         QVERIFY(file.open(QIODevice::ReadOnly));
         const PropertyTree saved = *authoring::readElement(file.readAll());
         m_editor->start(transformer, sample, [&saved](PropertyTree &tree) {

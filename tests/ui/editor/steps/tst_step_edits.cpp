@@ -5,6 +5,7 @@
 #include "engine/authoring/scripts.h"
 #include "engine/base/literals.h"
 #include "engine/services/engine.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 #include "ui/common/document/channel_edits.h"
 #include "ui/common/document/step_edits.h"
@@ -92,7 +93,7 @@ PropertyTree rules(int count)
 
 Result<ChannelConfig> fixture(const char *name)
 {
-    QFile file(QStringLiteral(MILLRACE_TEST_DATA "/cases/%1/channel.xml").arg(QLatin1String(name)));
+    QFile file(millrace::test::sourcePath("tests/cases/%1/channel.xml").arg(QLatin1String(name)));
     if (!file.open(QIODevice::ReadOnly))
         return Error{ErrorCode::Io, file.errorString()};
     return authoring::readChannelFile(file.readAll());

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/literals.h"
 #include "tests/support/idle.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/common/channel_commands/channel_template.h"
@@ -673,7 +674,7 @@ void tst_Dashboard::severalAreDeployedAtOnce()
 
 void tst_Dashboard::reportsQueuedMessages()
 {
-    QFile file(QStringLiteral(MILLRACE_TEST_DATA "/engine/channel_xml/data/queue_retry.xml"));
+    QFile file(sourcePath("tests/engine/channel_xml/data/queue_retry.xml"));
     QVERIFY(file.open(QIODevice::ReadOnly));
     QString xml = QString::fromUtf8(file.readAll());
     xml.replace(QRegularExpression(u"<retryIntervalMillis>\\d+</"_s),

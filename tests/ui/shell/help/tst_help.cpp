@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/authoring/connector_types.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/screens.h"
 #include "tests/ui/targets.h"
@@ -36,7 +37,7 @@ private Q_SLOTS:
     void hasEveryDocument()
     {
         const HelpLibrary compiled;
-        const HelpLibrary sources(QStringLiteral(MILLRACE_SOURCE_DIR "/docs"));
+        const HelpLibrary sources(sourcePath("docs"));
         QVERIFY(sources.topics().size() > 30);
         for (const HelpTopic &topic : sources.topics())
             QVERIFY2(compiled.topic(topic.file), qPrintable(topic.file));
@@ -67,8 +68,7 @@ private Q_SLOTS:
             for (auto matches = reference.globalMatch(topic.markdown); matches.hasNext();) {
                 const QString text = matches.next().captured(1);
                 const auto link = library.resolve(topic.file, text);
-                const QDir folder =
-                    QFileInfo(QStringLiteral(MILLRACE_SOURCE_DIR "/docs/") + topic.file).dir();
+                const QDir folder = QFileInfo(sourcePath("docs/") + topic.file).dir();
                 if (link ? std::ranges::count(sections, *link, &HelpSection::link) == 0
                          : !folder.exists(text.section(u'#', 0, 0)))
                     broken << topic.file + u": "_s + text;
