@@ -392,7 +392,7 @@ Result<void> Application::attachThroughSsh(const ui::RemoteAddress &address)
 }
 
 Result<void> Application::attach(const rpc::Dialer &dialer, const QString &host,
-                                 const QString &localFolder)
+                                 const QString &localFolder, UnsavedEdits edits)
 {
     auto remote = std::make_unique<rpc::RemoteEngine>(dialer);
     Result<void> attached = Error{ErrorCode::Stopped, tr("Attaching was canceled.")};
@@ -410,6 +410,8 @@ Result<void> Application::attach(const rpc::Dialer &dialer, const QString &host,
     if (!attached)
         return attached;
 
+    if (edits == UnsavedEdits::TakeAlong)
+        m_newRecoveryKey = remote->services().recoveryKey;
     close();
     m_remote = std::move(remote);
     m_attached = ui::AttachedEngine{host};
@@ -431,8 +433,8 @@ Result<void> Application::attach(const rpc::Dialer &dialer, const QString &host,
                 showConnectionProblem(tr("The login was refused: %1").arg(problem), retryLogin);
             });
     connect(m_remote.get(), &rpc::RemoteEngine::replaced, this,
-            [this, retryAttaching](const SecretKey &recoveryKey) {
-                m_newRecoveryKey = recoveryKey;
+            [this, retryAttaching](const std::optional<SecretKey> &rotatedKey) {
+                m_newRecoveryKey = rotatedKey;
                 showConnectionProblem(
                     tr("The engine has a new key, or runs another workspace. Retry "
                        "attaches to it, and recovers your edits."),
@@ -450,7 +452,7 @@ void Application::attachAgain(const rpc::Dialer &dialer, const QString &host,
                               const QString &localFolder)
 {
     // A second click would get here from the dialogs of the first.
-    if (!m_newRecoveryKey || QApplication::activeModalWidget())
+    if (!m_retryConnection || QApplication::activeModalWidget())
         return;
 
     const bool mayReplaceWindow = m_window->writeRecoveryCopies()
@@ -461,7 +463,7 @@ void Application::attachAgain(const rpc::Dialer &dialer, const QString &host,
     if (!mayReplaceWindow)
         return;
 
-    const Result<void> attached = attach(dialer, host, localFolder);
+    const Result<void> attached = attach(dialer, host, localFolder, UnsavedEdits::TakeAlong);
     if (!attached && attached.error().code != ErrorCode::Stopped)
         QMessageBox::warning(m_window.get(), u"Millrace"_s, attached.error().message);
 }

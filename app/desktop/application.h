@@ -58,7 +58,10 @@ public:
     int run(const QStringList &files);
 
 private:
-    Result<void> attach(const rpc::Dialer &dialer, const QString &host, const QString &localFolder);
+    enum class UnsavedEdits { Leave, TakeAlong };
+
+    Result<void> attach(const rpc::Dialer &dialer, const QString &host, const QString &localFolder,
+                        UnsavedEdits edits = UnsavedEdits::Leave);
     void attachAgain(const rpc::Dialer &dialer, const QString &host, const QString &localFolder);
     void showConnectionProblem(const QString &problem, const std::function<void()> &retry = {});
     QString claimLocalFolder(const QString &first);
@@ -77,7 +80,7 @@ private:
     std::optional<ui::AttachedEngine> m_attached; ///< Describes m_remote.
     QString m_connectionProblem;
     std::function<void()> m_retryConnection; ///< Set while that problem waits for the user.
-    std::optional<SecretKey> m_newRecoveryKey; ///< Set once m_remote's engine has been replaced.
+    std::optional<SecretKey> m_newRecoveryKey; ///< close() gives it to the copies of unsaved edits.
     QString m_localFolder; ///< Where the window keeps copies of unsaved edits.
     std::optional<QLockFile> m_localFolderLock;
     bool m_hasOtherEdits = false; ///< Whether copies of unsaved edits remain in another folder.

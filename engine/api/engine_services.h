@@ -62,6 +62,7 @@ struct EngineServices
     /// Encrypts a client's copies of unsaved edits. It cannot decrypt the database.
     SecretKey recoveryKey;
     Isolation isolation = Isolation::Ordinary;
+    QString serverId = {}; ///< Identifies the workspace, also after its key has been rotated.
 };
 
 } // namespace millrace

@@ -649,7 +649,7 @@ struct Engine::Components
         testService,          testPeerService,   brokerService,
         publisherService,     as4Service,        serverService,
         endpointService,      options.dataDir,   recoveryKeyOf(store->key()),
-        options.isolation};
+        options.isolation,    serverId()};
     ChangeNotifier notifier{
         services,
         [this] {

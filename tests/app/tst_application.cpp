@@ -2,6 +2,7 @@
 #include "app/desktop/application.h"
 #include "engine/base/log.h"
 #include "tests/engine/services/folder_fixture.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 #include "tests/ui/workspace_fixture.h"
 #include "ui/common/widgets/link_button.h"
@@ -83,18 +84,40 @@ private Q_SLOTS:
                  QStringList(u"a.xml"_s));
     }
 
-    void savesTheEditsOfAnAttachedWindowAfterTheKeyWasRotated()
+    void savesTheEditsOfAnAttachedWindowAfterItsEngineWasReplaced_data()
     {
+        QTest::addColumn<bool>("isOtherWorkspace");
+        QTest::addColumn<bool>("retries");
+        QTest::newRow("new key, Retry") << false << true;
+        QTest::newRow("new key, window closed") << false << false;
+        QTest::newRow("other workspace, Retry") << true << true;
+        QTest::newRow("other workspace, window closed") << true << false;
+    }
+
+    void savesTheEditsOfAnAttachedWindowAfterItsEngineWasReplaced()
+    {
+        QFETCH(bool, isOtherWorkspace);
+        QFETCH(bool, retries);
         TestWorkspace workspace;
         ui::test::Workspace::useSettings(workspace.path(u"settings"_s));
-        workspace.save(sampleChannel("a", "A"));
-        workspace.save(sampleChannel("b", "B"));
-        workspace.close();
+        const auto addChannels = [&workspace] {
+            workspace.save(sampleChannel("a", "A"));
+            workspace.save(sampleChannel("b", "B"));
+            workspace.close();
+        };
+        addChannels();
 
         const QString folder = workspace.path(u"data"_s);
+        // The copies of unsaved edits stay with the window, as they do on another machine.
+        const auto moveWorkspace = [&workspace](const QString &from, const QString &to) {
+            const QDir source(workspace.path(from));
+            QVERIFY(QDir().mkpath(workspace.path(to)));
+            for (const QString &name : source.entryList(QDir::Files))
+                QVERIFY(QFile::rename(source.filePath(name), workspace.path(to + u'/' + name)));
+        };
         QProcess server;
         const auto serve = [&] {
-            server.start(QStringLiteral(MILLRACE_BINARY), {u"serve"_s, u"--data-dir"_s, folder});
+            server.start(buildPath("app/millrace"), {u"serve"_s, u"--data-dir"_s, folder});
             QByteArray said;
             QTRY_VERIFY_WITH_TIMEOUT((said += server.readAllStandardOutput()).contains("ready"),
                                      pollTimeoutMs);
@@ -124,20 +147,38 @@ private Q_SLOTS:
         };
 
         serve();
-        Application application;
-        QVERIFY(application.openWorkspace(folder));
+        auto application = std::make_unique<Application>();
+        QVERIFY(application->openWorkspace(folder));
         edit(u"a"_s);
         stop();
-        EngineOptions options;
-        options.dataDir = folder;
-        require(Engine::rotateKey(options));
+        if (isOtherWorkspace) {
+            moveWorkspace(u"data"_s, u"first"_s);
+            workspace.reopen();
+            addChannels();
+        } else {
+            EngineOptions options;
+            options.dataDir = folder;
+            require(Engine::rotateKey(options));
+        }
         edit(u"b"_s); // This copy has the old key, like those on another machine.
         serve();
 
         QTRY_VERIFY_WITH_TIMEOUT(retryLink(), pollTimeoutMs);
-        const QPointer<ui::MainWindow> first = window();
-        retryLink()->click();
-        QTRY_VERIFY_WITH_TIMEOUT(!first, pollTimeoutMs);
+        if (retries) {
+            const QPointer<ui::MainWindow> first = window();
+            retryLink()->click();
+            QTRY_VERIFY_WITH_TIMEOUT(!first, pollTimeoutMs);
+        } else {
+            application.reset();
+            if (isOtherWorkspace) {
+                stop();
+                moveWorkspace(u"data"_s, u"second"_s);
+                moveWorkspace(u"first"_s, u"data"_s);
+                serve();
+            }
+            application = std::make_unique<Application>();
+            QVERIFY(application->openWorkspace(folder));
+        }
         for (const QString &channel : {u"a"_s, u"b"_s}) {
             const auto document = window()->documents().open(channel);
             QSignalSpy saved(document.get(), &ui::ChannelDocument::saved);

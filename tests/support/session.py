@@ -10,7 +10,7 @@ import re
 import socket
 import threading
 
-PROTOCOL = 17  # the version for session.open
+PROTOCOL = 18  # the version for session.open
 TIMEOUT = 120  # seconds for one call
 
 

@@ -13,7 +13,7 @@
 namespace millrace::rpc {
 
 /// Increase this with every change of a method or of a type in types.cpp.
-inline constexpr int protocolVersion = 17;
+inline constexpr int protocolVersion = 18;
 /// The size limit of one message, in bytes.
 inline constexpr qsizetype maxMessageSize = qsizetype(1) << 30;
 /// The most that one call of `blob.read` returns, in bytes.
@@ -39,6 +39,7 @@ struct EngineInfo
     QString dataDir;
     QByteArray recoveryKey; ///< As text.
     Isolation isolation = Isolation::Ordinary;
+    QString serverId;
 };
 
 /// The results of the getters of ConfigurationService and FolderService.

@@ -74,6 +74,12 @@ private:
     const qint64 m_size;
 };
 
+// The engine that the last attempt to connect has refused.
+struct Replacement
+{
+    std::optional<SecretKey> rotatedKey;
+};
+
 } // namespace
 
 struct RemoteEngine::Parts
@@ -86,7 +92,7 @@ struct RemoteEngine::Parts
 
     // Only the connection's thread writes these.
     std::optional<EngineServices> services;
-    std::optional<SecretKey> otherKey; // Of the engine that the last attempt has refused.
+    std::optional<Replacement> replacement;
     StateUpdate firstUpdate;
     std::set<QByteArray> interned;
 };
@@ -109,9 +115,10 @@ RemoteEngine::RemoteEngine(Dialer dialer, std::chrono::milliseconds retryInterva
     events.accept = [this](const EngineInfo &info) -> Result<void> {
         ASSIGN_OR_RETURN(const SecretKey key, SecretKey::fromText(info.recoveryKey));
         if (!d->services)
-            d->services.emplace(d->proxies.all(info.dataDir, key, info.isolation));
+            d->services.emplace(d->proxies.all(info.dataDir, key, info.isolation, info.serverId));
         if (key.id() != d->services->recoveryKey.id() || info.isolation != d->services->isolation) {
-            d->otherKey = key;
+            const bool isSameWorkspace = info.serverId == d->services->serverId;
+            d->replacement = Replacement{isSameWorkspace ? std::optional(key) : std::nullopt};
             return Error{ErrorCode::Invalid,
                          u"The engine now runs another workspace, or its key was rotated"_s};
         }
@@ -128,9 +135,9 @@ RemoteEngine::RemoteEngine(Dialer dialer, std::chrono::milliseconds retryInterva
     events.closed = [this, post](const Error &error, Connection::Retry retry) {
         if (!d->attached.future().isFinished())
             d->attached(error);
-        post([this, error, retry, otherKey = std::exchange(d->otherKey, {})] {
-            if (otherKey)
-                Q_EMIT replaced(*otherKey);
+        post([this, error, retry, replacement = std::exchange(d->replacement, {})] {
+            if (replacement)
+                Q_EMIT replaced(replacement->rotatedKey);
             else if (retry == Connection::Retry::Automatic)
                 Q_EMIT disconnected(error.message);
             else

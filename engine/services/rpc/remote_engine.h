@@ -6,6 +6,7 @@
 #include "engine/services/rpc/transport.h"
 
 #include <chrono>
+#include <optional>
 
 namespace millrace::rpc {
 
@@ -46,8 +47,9 @@ Q_SIGNALS:
     /// Emitted instead of disconnected() if ssh could not log in. Nothing is tried until retry().
     void loginRefused(const QString &reason);
     /// Emitted instead of disconnected() if the engine is back with another key or isolation. Only
-    /// a new RemoteEngine can attach to it, because users of services() keep those.
-    void replaced(const millrace::SecretKey &recoveryKey);
+    /// a new RemoteEngine can attach to it, because users of services() keep those. `rotatedKey` is
+    /// its recovery key if it runs the same workspace, and empty if it runs another one.
+    void replaced(const std::optional<millrace::SecretKey> &rotatedKey);
     /// Emitted when a session has been opened, including the first.
     void connected();
 

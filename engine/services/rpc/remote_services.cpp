@@ -395,13 +395,13 @@ RemoteServices::RemoteServices(const Backend &backend) : m_proxies(new Proxies{b
 RemoteServices::~RemoteServices() = default;
 
 EngineServices RemoteServices::all(const QString &dataDir, const SecretKey &recoveryKey,
-                                   Isolation isolation) const
+                                   Isolation isolation, const QString &serverId) const
 {
     Proxies &p = *m_proxies;
     return {p.channels,  p.deployment, p.messages,  p.configuration, p.history,
             p.folder,    p.monitor,    p.storage,   p.preview,       p.tests,
             p.testPeer,  p.broker,     p.publisher, p.as4,           p.servers,
-            p.endpoints, dataDir,      recoveryKey, isolation};
+            p.endpoints, dataDir,      recoveryKey, isolation,       serverId};
 }
 
 } // namespace millrace::rpc

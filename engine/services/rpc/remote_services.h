@@ -27,8 +27,8 @@ public:
     explicit RemoteServices(const Backend &backend);
     ~RemoteServices();
 
-    EngineServices all(const QString &dataDir, const SecretKey &recoveryKey,
-                       Isolation isolation) const;
+    EngineServices all(const QString &dataDir, const SecretKey &recoveryKey, Isolation isolation,
+                       const QString &serverId) const;
 
 private:
     struct Proxies;

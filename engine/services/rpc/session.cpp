@@ -227,8 +227,9 @@ void Session::subscribe(Subscription subscription, const QStringList &channelNam
             });
     sendUpdate(Scope::Everything);
     Conversion conversion{m_references};
-    call.succeed(Codec<EngineInfo>::encode(
-        {m_services.dataDir, m_services.recoveryKey.toText(), m_services.isolation}, conversion));
+    call.succeed(Codec<EngineInfo>::encode({m_services.dataDir, m_services.recoveryKey.toText(),
+                                            m_services.isolation, m_services.serverId},
+                                           conversion));
 }
 
 void Session::readBlob(const QString &handle, qint64 offset, const Call &call)

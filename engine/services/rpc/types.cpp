@@ -711,7 +711,7 @@ STRUCT(DestinationReply, channel, destination, content);
 STRUCT(EndpointList, rows, filesFolder, variables, replies);
 STRUCT(FormerOutput, present, folders, channels, channelNames);
 STRUCT(UnisolatedCode, channel, name, usesJvm, directUses, hasConsent);
-STRUCT(EngineInfo, dataDir, recoveryKey, isolation);
+STRUCT(EngineInfo, dataDir, recoveryKey, isolation, serverId);
 STRUCT(SharedState, channelGroups, channelTags, codeTemplateLibraries, configurationMap, resources,
        certificates, alerts, globalScripts, workspaceSettings, folderStatus);
 STRUCT(Announcements, workspace, channelList, folder, channels, messages);
