@@ -16,6 +16,8 @@ else
 fi
 
 mkdir -p "$(dirname "${output:?the command has no output file}")"
+# ccache takes an old precompiled header for an input of the new one, which no other checkout has.
+case $output in *.gch | *.pch) rm -f "$output" ;; esac
 # The word "warning" must not be translated.
 LC_ALL=C.UTF-8 "$@" 2>"$output.warnings"
 status=$?
