@@ -401,11 +401,27 @@ const defineThrowables = (table) => {
 // It also has the `unnamed` classes, which scripts get only as results, and the names of the
 // methods of the `partial` classes of OIE.
 const inventory = () => {
-    const countsOf = (value) =>
-        Array.from({length: 31}, (unused, count) => (value?.takes_?.(count) ?? true) << count)
-            .reduce((a, b) => a | b);
-    const membersOf = (holder) => Object.fromEntries(Object.getOwnPropertyNames(holder).map(
-        (key) => [key, countsOf(Object.getOwnPropertyDescriptor(holder, key).value)]));
+    const anyCount = 2 ** 31 - 1;
+    const countsOf = (value) => {
+        const takes = value?.takes_;
+        if (!takes)
+            return anyCount;
+        let counts = 0;
+        for (let count = 0; count < 31; ++count)
+            counts |= takes(count) << count;
+        return counts;
+    };
+    // Many classes inherit the same members.
+    const knownMembers = new Map();
+    const membersOf = (holder) => {
+        if (!knownMembers.has(holder)) {
+            const entryOf =
+                (key) => [key, countsOf(Object.getOwnPropertyDescriptor(holder, key).value)];
+            knownMembers.set(holder,
+                             Object.fromEntries(Object.getOwnPropertyNames(holder).map(entryOf)));
+        }
+        return knownMembers.get(holder);
+    };
     const isOfJavaScript = (prototype) =>
         !('missingMember_' in prototype) && /\[native code]\s*}$/.test(prototype.constructor);
     const methodsOf = (prototype) =>
