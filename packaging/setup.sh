@@ -26,8 +26,8 @@ build_jobs() {
 }
 
 # The CPU minutes that the preset "release" takes on a slow machine.
-program_cpu_minutes=40
-test_programs_cpu_minutes=14
+program_cpu_minutes=64
+test_programs_cpu_minutes=24
 short_run_cpu_minutes=8
 suite_cpu_minutes=54
 
