@@ -434,7 +434,8 @@ Result<void> Application::attach(const rpc::Dialer &dialer, const QString &host,
             });
     connect(m_remote.get(), &rpc::RemoteEngine::replaced, this,
             [this, retryAttaching](const std::optional<SecretKey> &rotatedKey) {
-                m_newRecoveryKey = rotatedKey;
+                if (rotatedKey)
+                    m_newRecoveryKey = rotatedKey;
                 showConnectionProblem(
                     tr("The engine has a new key, or runs another workspace. Retry "
                        "attaches to it, and recovers your edits."),

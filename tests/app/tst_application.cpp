@@ -86,16 +86,19 @@ private Q_SLOTS:
 
     void savesTheEditsOfAnAttachedWindowAfterItsEngineWasReplaced_data()
     {
+        QTest::addColumn<bool>("isRotated");
         QTest::addColumn<bool>("isOtherWorkspace");
         QTest::addColumn<bool>("retries");
-        QTest::newRow("new key, Retry") << false << true;
-        QTest::newRow("new key, window closed") << false << false;
-        QTest::newRow("other workspace, Retry") << true << true;
-        QTest::newRow("other workspace, window closed") << true << false;
+        QTest::newRow("new key, Retry") << true << false << true;
+        QTest::newRow("new key, window closed") << true << false << false;
+        QTest::newRow("other workspace, Retry") << false << true << true;
+        QTest::newRow("other workspace, window closed") << false << true << false;
+        QTest::newRow("both, window closed") << true << true << false;
     }
 
     void savesTheEditsOfAnAttachedWindowAfterItsEngineWasReplaced()
     {
+        QFETCH(bool, isRotated);
         QFETCH(bool, isOtherWorkspace);
         QFETCH(bool, retries);
         TestWorkspace workspace;
@@ -150,20 +153,30 @@ private Q_SLOTS:
         auto application = std::make_unique<Application>();
         QVERIFY(application->openWorkspace(folder));
         edit(u"a"_s);
-        stop();
-        if (isOtherWorkspace) {
-            moveWorkspace(u"data"_s, u"first"_s);
-            workspace.reopen();
-            addChannels();
-        } else {
-            EngineOptions options;
-            options.dataDir = folder;
-            require(Engine::rotateKey(options));
+        const auto replaceEngine = [&](const std::function<void()> &change) {
+            stop();
+            QTRY_VERIFY_WITH_TIMEOUT(!retryLink(), pollTimeoutMs);
+            change();
+            edit(u"b"_s); // This copy has the old key, like those on another machine.
+            serve();
+            QTRY_VERIFY_WITH_TIMEOUT(retryLink(), pollTimeoutMs);
+        };
+        if (isRotated) {
+            replaceEngine([&folder] {
+                EngineOptions options;
+                options.dataDir = folder;
+                require(Engine::rotateKey(options));
+            });
         }
-        edit(u"b"_s); // This copy has the old key, like those on another machine.
-        serve();
+        if (isOtherWorkspace) {
+            replaceEngine([&] {
+                moveWorkspace(u"data"_s, u"first"_s);
+                workspace.reopen();
+                addChannels();
+            });
+        }
+        QVERIFY(!QTest::currentTestFailed());
 
-        QTRY_VERIFY_WITH_TIMEOUT(retryLink(), pollTimeoutMs);
         if (retries) {
             const QPointer<ui::MainWindow> first = window();
             retryLink()->click();
@@ -189,6 +202,30 @@ private Q_SLOTS:
         workspace.reopen();
         QCOMPARE(workspace.channel(u"a"_s).description, u"Mine"_s);
         QCOMPARE(workspace.channel(u"b"_s).description, u"Mine"_s);
+    }
+
+    void keepsTheEditsOfAPageThatHaveAnotherKey()
+    {
+        TestWorkspace workspace;
+        ui::test::Workspace::useSettings(workspace.path(u"settings"_s));
+        workspace.close();
+        const QString copy = workspace.path(
+            u"data/recovery/%1.page"_s.arg(ui::pageName(ui::PageId::GlobalScripts)));
+        const QByteArray edits = require(SecretKey::generate().encryptText(R"({"edits": 1})"));
+        QVERIFY(QDir().mkpath(QFileInfo(copy).path()));
+        putContent(copy, edits);
+
+        Application application;
+        QVERIFY(application.openWorkspace(workspace.path(u"data"_s)));
+        QString notices;
+        for (QWidget *widget : QApplication::topLevelWidgets()) {
+            if (auto *window = qobject_cast<ui::MainWindow *>(widget))
+                window->navigateTo({ui::PageId::GlobalScripts});
+            for (const auto *bar : widget->findChildren<ui::MessageBar *>())
+                notices += bar->text();
+        }
+        QVERIFY2(notices.contains(u"cannot be recovered"), qPrintable(notices));
+        QCOMPARE(contentOf(copy), edits);
     }
 
     void asksForAMissingKeyAndKeepsIt()

@@ -35,7 +35,7 @@ std::vector<PageId> PageRecovery::pagesWithCopy() const
 {
     std::vector<PageId> found;
     for (const PageType &type : pageTypes()) {
-        if (type.title && QFile::exists(fileOf(type.id)))
+        if (type.title && read(type.id))
             found.push_back(type.id);
     }
     return found;
@@ -59,8 +59,7 @@ void PageRecovery::recover(Page *page)
     if (!QFile::exists(fileOf(id)))
         return;
     const Result<QJsonObject> state = read(id);
-    if (!state) {
-        discard(id);
+    if (!state) { // It may belong to another workspace that was served at the same address.
         Q_EMIT unreadable(state.error().message);
         return;
     }

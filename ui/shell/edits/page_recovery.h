@@ -28,7 +28,7 @@ public:
     /// Becomes a child of `pages`.
     PageRecovery(PageArea *pages, const QString &dataDir, const SecretKey &key);
 
-    /// Returns the pages that have a copy.
+    /// Returns the pages that have a readable copy.
     std::vector<PageId> pagesWithCopy() const;
     /// Deletes the page's copy.
     void discard(PageId page);
@@ -38,7 +38,7 @@ public:
 Q_SIGNALS:
     /// Reports that a copy could not be written.
     void failed(const QString &reason);
-    /// Reports that a copy could not be read, and has been deleted.
+    /// Reports that a copy could not be read. It stays until the page is edited.
     void unreadable(const QString &reason);
 
 private:
