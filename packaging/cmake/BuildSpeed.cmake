@@ -22,12 +22,16 @@ endif()
 
 find_program(MILLRACE_CCACHE ccache)
 if(MILLRACE_CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
+    # This lets checkouts share the cache. Clang's precompiled headers only work where they were made.
+    if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+        set(relative_paths "CCACHE_BASEDIR=${PROJECT_SOURCE_DIR}")
+    endif()
     # Precompiled headers need the sloppiness. Depend mode saves a preprocessor run on every miss.
     set(CMAKE_CXX_COMPILER_LAUNCHER
         env CCACHE_SLOPPINESS=pch_defines,time_macros CCACHE_DEPEND=1
-            "CCACHE_BASEDIR=${PROJECT_SOURCE_DIR}" "${MILLRACE_CCACHE}")
+            ${relative_paths} "${MILLRACE_CCACHE}")
 endif()
-# All checkouts share the cache, as long as no source or macro has the path of its checkout.
+# A source or macro with the path of its checkout would not be shared.
 set(CMAKE_UNITY_BUILD_RELOCATABLE ON)
 # Without this, a precompiled header from the cache would be rejected for the age of its inputs.
 add_compile_options("$<$<COMPILE_LANG_AND_ID:CXX,Clang>:SHELL:-Xclang -fno-pch-timestamp>")

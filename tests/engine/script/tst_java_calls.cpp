@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/base/literals.h"
 #include "tests/engine/script/java_rows.h"
+#include "tests/support/paths.h"
 #include "tests/support/test_main.h"
 
 #include <QFile>
@@ -269,7 +270,8 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("path");
         for (const char *name : {"java_calls.txt", "java_dates.txt", "java_refusals.txt"})
-            QTest::newRow(name) << QFINDTESTDATA(u"data/"_s + QLatin1String(name));
+            QTest::newRow(name) << test::sourcePath("tests/engine/script/data/")
+                    + QLatin1String(name);
     }
     void matchesFile()
     {
