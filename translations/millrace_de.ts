@@ -1652,8 +1652,8 @@
         <translation>Der Inhalt entstand, als ein früheres Ziel fehlgeschlagen oder eingereiht war</translation>
     </message>
     <message>
-        <source>The broker has discarded the document for lack of a subscriber</source>
-        <translation>Der Broker hat das Dokument mangels Abonnent verworfen</translation>
+        <source>Discarded for lack of a subscriber</source>
+        <translation>Mangels Abonnent verworfen</translation>
     </message>
 </context>
 <context>

@@ -271,6 +271,14 @@ QString identifierOrNameIn(const QString &patientCell)
     return parts.value(parts.size() - 1);
 }
 
+// Returns whether the note tells why the message has not arrived, or may not have.
+bool noteExplainsOutcome(const MessageSummary &message)
+{
+    const MessageOutcome outcome = message.outcome();
+    return outcome >= MessageOutcome::Unconfirmed
+        || decidingContinuation(outcome, message.continuations);
+}
+
 } // namespace
 
 MessageTableView::MessageTableView(QWidget *parent)
@@ -568,14 +576,17 @@ int MessageTableView::widthInView(int column) const
 }
 
 // Returns a width at which the start of each reason in view can be read.
-int MessageTableView::leastNoteWidth() const
+int MessageTableView::leastNoteWidth(Reasons reasons) const
 {
     constexpr int reasonLength = 42; // Eliding takes two of them.
     int widest = scaled(200, this);
     for (int row = firstVisibleRow(), end = std::min(row + 50, m_messages->rowCount()); row < end;
          ++row) {
         const QModelIndex note = m_messages->index(row, m_messages->columnOf(Column::Note));
-        if (!note.data(MessageListModel::IsErrorRole).toBool())
+        const MessageSummary *message = m_messages->summary(note);
+        const bool isReason = note.data(MessageListModel::IsErrorRole).toBool()
+            || (reasons == Reasons::All && message && noteExplainsOutcome(*message));
+        if (!isReason)
             continue;
         const QString text = note.data().toString();
         const ConnectorSummary *failed = m_messages->notedConnector(note);
@@ -625,11 +636,12 @@ void MessageTableView::applyMetrics()
     const int sourceColumn = source == metaData.end()
         ? -1
         : m_messages->columnOf(Column::MetaData) + int(source - metaData.begin());
-    // A column goes if the note would otherwise be narrower than this.
+    // A column goes if the note would otherwise be narrower than this. The chips show where a
+    // message waits, so they give way only to an error.
     const std::pair<int, int> order[] = {
-        {sourceColumn, leastNoteWidth()},
+        {sourceColumn, leastNoteWidth(Reasons::All)},
         {m_messages->columnOf(Column::Channel), scaled(128, this)},
-        {m_messages->columnOf(Column::Destinations), leastNoteWidth()},
+        {m_messages->columnOf(Column::Destinations), leastNoteWidth(Reasons::Errors)},
         {note, scaled(80, this)}};
     std::vector<int> dropped;
     for (const auto &[column, noteWidth] : order) {

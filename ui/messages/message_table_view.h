@@ -104,7 +104,8 @@ private:
     bool isStretched(int column) const;
     int preferredWidth(int column) const;
     int widthInView(int column) const;
-    int leastNoteWidth() const;
+    enum class Reasons { Errors, All };
+    int leastNoteWidth(Reasons reasons) const;
     void applyMetrics();
     void restoreDroppedColumns();
     void setDelegates();

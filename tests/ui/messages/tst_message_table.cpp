@@ -79,6 +79,11 @@ public:
              .id = 1,
              .place = {.kind = Continuation::Kind::Transfer, .error = error}}};
     }
+    void continueAs(MessageId id, Continuation::Kind kind, MessageOutcome outcome)
+    {
+        m_messages.at(id).continuations = {
+            {.kind = kind, .outcome = outcome, .connector = 1, .id = 1, .place = {.kind = kind}}};
+    }
     ConnectorSummary &connector(MessageId id, size_t at)
     {
         return m_messages.at(id).connectors.at(at);
@@ -193,6 +198,8 @@ private Q_SLOTS:
     void theNoteFollowsTheSearchedConnector();
     void reasonsAreReadable_data();
     void reasonsAreReadable();
+    void theSourceColumnGivesWayToAnyReason_data();
+    void theSourceColumnGivesWayToAnyReason();
     void newMessagesComeOnTop();
     void lateAndChangedAndRemovedRows();
     void aBurstIsTakenInWhole();
@@ -340,6 +347,52 @@ void tst_MessageTable::reasonsAreReadable()
     settle();
     QVERIFY(isReadable(&view, model.index(0, model.columnOf(MessageTableModel::Column::Note))));
     QCOMPARE(view.horizontalScrollBar()->maximum(), 0);
+}
+
+void tst_MessageTable::theSourceColumnGivesWayToAnyReason_data()
+{
+    using enum Continuation::Kind;
+    QTest::addColumn<Continuation::Kind>("kind");
+    QTest::addColumn<MessageOutcome>("outcome");
+    QTest::addColumn<QString>("reason");
+    QTest::newRow("stored") << Document << MessageOutcome::Waiting << u"outbound store"_s;
+    QTest::newRow("discarded") << Document << MessageOutcome::Filtered << u"subscriber"_s;
+    QTest::newRow("transfer") << Transfer << MessageOutcome::Waiting << u"not finished"_s;
+}
+
+void tst_MessageTable::theSourceColumnGivesWayToAnyReason()
+{
+    QFETCH(Continuation::Kind, kind);
+    QFETCH(MessageOutcome, outcome);
+    QFETCH(QString, reason);
+    using Column = MessageTableModel::Column;
+    Rows rows;
+    rows.add(1);
+    rows.connector(1, 2).status = MessageStatus::Filtered;
+    rows.continueAs(1, kind, outcome);
+    MessageTableModel model(rows.loader(), {{u"SOURCE"_s, MetaDataColumnType::String, u"s"_s}});
+    MessageTableView view;
+    view.setModel(&model);
+    view.resetColumns();
+    view.show();
+    QVERIFY(QTest::qWaitForWindowExposed(&view));
+    model.setQuery(query());
+    settle();
+
+    const QModelIndex note = model.index(0, model.columnOf(Column::Note));
+    const int source = model.columnOf(Column::MetaData);
+    for (int width = 1000; width > 500; width -= 5) {
+        view.resize(width, 200);
+        settle();
+        if (view.isColumnHidden(source))
+            break;
+        const QString shown = view.fontMetrics().elidedText(note.data().toString(), Qt::ElideRight,
+                                                            view.columnWidth(note.column())
+                                                                - scaled(16, &view));
+        QVERIFY2(shown.contains(reason), qPrintable(shown));
+    }
+    QVERIFY(view.width() < 1000 && view.isColumnHidden(source));
+    QVERIFY(!view.isColumnHidden(model.columnOf(Column::Destinations)));
 }
 
 void tst_MessageTable::newMessagesComeOnTop()

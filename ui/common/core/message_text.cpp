@@ -249,7 +249,7 @@ QString continuationText(const Continuation &continuation)
     case Continuation::Kind::Document:
         state = isWaiting ? MessageTextTr::tr("The document is in the outbound store")
             : continuation.outcome == Filtered
-            ? MessageTextTr::tr("The broker has discarded the document for lack of a subscriber")
+            ? MessageTextTr::tr("Discarded for lack of a subscriber")
             : MessageTextTr::tr("The document has not reached the broker");
         break;
     case Continuation::Kind::Removed:
