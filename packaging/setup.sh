@@ -29,7 +29,7 @@ build_jobs() {
 program_cpu_minutes=64
 test_programs_cpu_minutes=24
 short_run_cpu_minutes=8
-suite_cpu_minutes=54
+suite_cpu_minutes=128
 
 # duration_of CPU_MINUTES: prints how long that much work takes here, such as "5 to 14 minutes".
 # The fastest processors that we have seen need a third of the time.

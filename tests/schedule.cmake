@@ -47,4 +47,5 @@ set(MILLRACE_LONG_TESTS
     queue_order stalled_file_servers stored_data tst_conformance tst_disk_trouble
     tst_generated_filters
     tst_message_store tst_monkey tst_random_walk tst_search_index tst_crashes tst_shared_objects
-    tst_hostile_scripts format lint halting tst_every_page_fits)
+    tst_hostile_scripts format lint halting tst_every_page_fits tst_map_in_a_table tst_thirty_hours
+    tst_try_all_samples)
