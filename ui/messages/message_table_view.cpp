@@ -271,7 +271,7 @@ QString identifierOrNameIn(const QString &patientCell)
     return parts.value(parts.size() - 1);
 }
 
-// Returns whether the note tells why the message has not arrived, or may not have.
+// Returns whether the message needs attention, or its outcome was decided outside its channel.
 bool noteExplainsOutcome(const MessageSummary &message)
 {
     const MessageOutcome outcome = message.outcome();
@@ -636,10 +636,12 @@ void MessageTableView::applyMetrics()
     const int sourceColumn = source == metaData.end()
         ? -1
         : m_messages->columnOf(Column::MetaData) + int(source - metaData.begin());
+    // Messages wait only briefly in a live list, and SOURCE must not come and go with them.
+    m_widestReason = std::max(m_widestReason, leastNoteWidth(Reasons::All));
     // A column goes if the note would otherwise be narrower than this. The chips show where a
     // message waits, so they give way only to an error.
     const std::pair<int, int> order[] = {
-        {sourceColumn, leastNoteWidth(Reasons::All)},
+        {sourceColumn, m_widestReason},
         {m_messages->columnOf(Column::Channel), scaled(128, this)},
         {m_messages->columnOf(Column::Destinations), leastNoteWidth(Reasons::Errors)},
         {note, scaled(80, this)}};
@@ -706,6 +708,7 @@ void MessageTableView::currentChanged(const QModelIndex &current, const QModelIn
 void MessageTableView::reset()
 {
     QTreeView::reset();
+    m_widestReason = 0;
     m_isBeingRead = false;
     m_current = {}; // The selection model emits nothing on reset.
 }
@@ -987,8 +990,10 @@ void MessageTableView::contextMenuEvent(QContextMenuEvent *event)
 void MessageTableView::changeEvent(QEvent *event)
 {
     QTreeView::changeEvent(event);
-    if (event->type() == QEvent::FontChange)
-        applyMetrics();
+    if (event->type() != QEvent::FontChange)
+        return;
+    m_widestReason = 0;
+    applyMetrics();
 }
 
 } // namespace millrace::ui

@@ -118,6 +118,7 @@ private:
     bool m_isBeingRead = false; ///< The user has chosen a row, and has not scrolled since.
     std::vector<int> m_droppedColumns; ///< Those that are hidden for lack of room.
     bool m_hasUserWidths = false;
+    int m_widestReason = 0; ///< In pixels, since the last search.
     bool m_isApplyingMetrics = false;
     ChannelConfig m_channel;
     QList<QAction *> m_actions;

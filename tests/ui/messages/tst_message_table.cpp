@@ -198,8 +198,9 @@ private Q_SLOTS:
     void theNoteFollowsTheSearchedConnector();
     void reasonsAreReadable_data();
     void reasonsAreReadable();
-    void theSourceColumnGivesWayToAnyReason_data();
-    void theSourceColumnGivesWayToAnyReason();
+    void theSourceColumnGivesWayToAReason_data();
+    void theSourceColumnGivesWayToAReason();
+    void theSourceColumnStaysAwayUntilTheNextSearch();
     void newMessagesComeOnTop();
     void lateAndChangedAndRemovedRows();
     void aBurstIsTakenInWhole();
@@ -349,7 +350,7 @@ void tst_MessageTable::reasonsAreReadable()
     QCOMPARE(view.horizontalScrollBar()->maximum(), 0);
 }
 
-void tst_MessageTable::theSourceColumnGivesWayToAnyReason_data()
+void tst_MessageTable::theSourceColumnGivesWayToAReason_data()
 {
     using enum Continuation::Kind;
     QTest::addColumn<Continuation::Kind>("kind");
@@ -360,7 +361,7 @@ void tst_MessageTable::theSourceColumnGivesWayToAnyReason_data()
     QTest::newRow("transfer") << Transfer << MessageOutcome::Waiting << u"not finished"_s;
 }
 
-void tst_MessageTable::theSourceColumnGivesWayToAnyReason()
+void tst_MessageTable::theSourceColumnGivesWayToAReason()
 {
     QFETCH(Continuation::Kind, kind);
     QFETCH(MessageOutcome, outcome);
@@ -392,7 +393,51 @@ void tst_MessageTable::theSourceColumnGivesWayToAnyReason()
         QVERIFY2(shown.contains(reason), qPrintable(shown));
     }
     QVERIFY(view.width() < 1000 && view.isColumnHidden(source));
+
+    view.resize(view.width() - view.columnWidth(note.column()) + scaled(200, &view), 200);
+    settle();
     QVERIFY(!view.isColumnHidden(model.columnOf(Column::Destinations)));
+}
+
+void tst_MessageTable::theSourceColumnStaysAwayUntilTheNextSearch()
+{
+    using Column = MessageTableModel::Column;
+    Rows rows;
+    rows.add(1);
+    rows.connector(1, 2).sendDate += 14 * 60'000;
+    rows.connector(1, 2).connectorName = u"the laboratory of the main hospital"_s;
+    MessageTableModel model(rows.loader(), {{u"SOURCE"_s, MetaDataColumnType::String, u"s"_s}});
+    MessageTableView view;
+    view.setModel(&model);
+    view.resetColumns();
+    view.resize(1000, 200);
+    view.show();
+    QVERIFY(QTest::qWaitForWindowExposed(&view));
+    model.setQuery(query());
+    settle();
+
+    const int note = model.columnOf(Column::Note);
+    const int source = model.columnOf(Column::MetaData);
+    view.resize(view.width() - view.columnWidth(note) + scaled(200, &view), 200);
+    settle();
+    QVERIFY(view.fontMetrics().horizontalAdvance(model.index(0, note).data().toString())
+            > view.columnWidth(note));
+    QVERIFY(!view.isColumnHidden(source)); // The note of a delivered message is no reason.
+
+    rows.add(2, MessageStatus::Queued);
+    rows.connector(2, 1).sendAttempts = 12;
+    model.refresh();
+    settle();
+    QVERIFY(view.isColumnHidden(source));
+
+    rows.add(2);
+    model.refresh();
+    settle();
+    QVERIFY(view.isColumnHidden(source));
+
+    model.setQuery(query());
+    settle();
+    QVERIFY(!view.isColumnHidden(source));
 }
 
 void tst_MessageTable::newMessagesComeOnTop()
